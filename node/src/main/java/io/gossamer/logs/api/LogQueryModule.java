@@ -4,10 +4,14 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.IdleCores;
+import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.logs.push.LokiPush;
 import io.gossamer.logs.push.PushedLogs;
 import io.gossamer.logs.query.LogQueries;
 import io.gossamer.logs.query.LogShard;
+import io.gossamer.logs.query.ScanThreads;
 import io.gossamer.promql.api.QueryMessages;
 import io.gossamer.proto.LogQlGrpc;
 import io.gossamer.proto.TraceQueryGrpc;
@@ -18,6 +22,7 @@ import io.gossamer.telemetry.query.LogReader;
 import io.gossamer.telemetry.query.QueryRoutes;
 import io.gossamer.telemetry.query.ReadMemory;
 import io.gossamer.telemetry.query.StoreQueries;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -28,6 +33,8 @@ public final class LogQueryModule implements NodeModule {
     private final MembershipModule membership;
     private final TelemetryModule telemetry;
     private final Function<Registry, QueryRoutes> queryRoutes;
+    private final WorkerPool forks;
+    private final ScanThreads threads;
     private final LogShard shard;
     private final LogQueries queries;
     private volatile Supplier<List<LogBacklog>> backlogs = List::of;
@@ -43,7 +50,11 @@ public final class LogQueryModule implements NodeModule {
         this.membership = membership;
         this.telemetry = telemetry;
         this.queryRoutes = queryRoutes;
-        shard = new LogShard(nodeName, telemetry.skewedLogs(), context.clock()::monotonicNanos, () -> backlogs.get());
+        int share = ScanThreads.shareOf(Runtime.getRuntime().availableProcessors());
+        forks = new WorkerPool(Niceness.bulkThreads("gossamer-scan-fork"), Math.max(1, share - 1), context.apiTally());
+        threads = new ScanThreads(share, forks, new IdleCores(Path.of("/proc")), context.clock()::monotonicNanos);
+        shard = new LogShard(
+                nodeName, telemetry.skewedLogs(), context.clock()::monotonicNanos, () -> backlogs.get(), threads);
         queries = new LogQueries(store, context.clock()::wallMillis);
     }
 
@@ -81,10 +92,15 @@ public final class LogQueryModule implements NodeModule {
 
     /** Reads the copied logs of the node with this name. */
     public LogReader copyReader(String node) {
-        return new LogShard(() -> node, new SkewedLogs(), context.clock()::monotonicNanos);
+        return new LogShard(() -> node, new SkewedLogs(), context.clock()::monotonicNanos, List::of, threads);
     }
 
     public LogQueries queries() {
         return queries;
+    }
+
+    @Override
+    public void close() {
+        forks.close();
     }
 }

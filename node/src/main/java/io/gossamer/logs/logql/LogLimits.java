@@ -25,6 +25,9 @@ public final class LogLimits {
     /** The estimated heap of one range aggregation on one node. A few run at a time. */
     static final long TALLY_BYTES_MAX = 32L << 20;
 
+    /** A scan's other threads stop once one of them holds this much of its result, because each has a copy of its own. */
+    public static final long FORK_BYTES_MAX = 2L << 20;
+
     /** The values that the operators above the range aggregations may hold, which also bounds the reply. */
     static final long SAMPLES_MAX = 2_000_000;
 

@@ -77,6 +77,16 @@ public final class RangeTally {
                 .setSteps(1);
     }
 
+    /** An empty tally for the same request. */
+    public RangeTally emptyCopy() {
+        return new RangeTally(request);
+    }
+
+    /** Whether the order of lines matters. It decides between those that have the same time. */
+    public boolean needsOrder() {
+        return aggregation.function.needsTimes();
+    }
+
     public LogPipeline pipeline() {
         return aggregation.pipeline;
     }

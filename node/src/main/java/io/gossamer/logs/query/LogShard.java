@@ -3,7 +3,6 @@ package io.gossamer.logs.query;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.logs.logql.LogLimits;
-import io.gossamer.logs.logql.LogLine;
 import io.gossamer.logs.logql.LogStream;
 import io.gossamer.logs.logql.RangeTally;
 import io.gossamer.logs.logql.SearchTranslator;
@@ -16,11 +15,11 @@ import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Tier;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.FirstLogs;
 import io.gossamer.storage.trace.internal.LogScan;
+import io.gossamer.storage.trace.internal.SpareThreads;
 import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.telemetry.query.LogReader;
@@ -35,38 +34,62 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** This node's part of a log query. Thread-safe. */
 public record LogShard(
-        Supplier<String> node, SkewedLogs skewed, LongSupplier nanoTime, Supplier<List<LogBacklog>> backlogs)
+        Supplier<String> node,
+        SkewedLogs skewed,
+        LongSupplier nanoTime,
+        Supplier<List<LogBacklog>> backlogs,
+        ScanThreads threads)
         implements LogReader {
     private static final long CONTEXT_NANOS = Duration.ofDays(1).toNanos();
 
-    /** For a store that no follower fills. */
+    /** For a store that no follower fills, and whose scans borrow no threads. */
     public LogShard(Supplier<String> node, SkewedLogs skewed, LongSupplier nanoTime) {
-        this(node, skewed, nanoTime, List::of);
+        this(node, skewed, nanoTime, List::of, ScanThreads.NONE);
     }
 
     @Override
     public void read(TraceStore store, ShardRequest request, ShardReply.Builder reply) throws StorageException {
+        if (!mayBorrowThreads(request)) {
+            read(store, request, null, reply);
+            return;
+        }
+        try (ScanThreads.Loan loan = threads.open()) {
+            read(store, request, loan, reply);
+        }
+    }
+
+    /** Borrowed threads have a low priority, and a rule or a lookup must not wait for one. Following needs the order of arrival. */
+    private static boolean mayBorrowThreads(ShardRequest request) {
+        return LogReader.scansLogs(request)
+                && !request.getLogRange().getForRule()
+                && !LogTail.continues(request.getLogs());
+    }
+
+    private void read(TraceStore store, ShardRequest request, @Nullable SpareThreads spare, ShardReply.Builder reply)
+            throws StorageException {
         long deadline = nanoTime.getAsLong() + LogLimits.SCAN_TIME_MAX.toNanos();
         Context caller = Context.current();
         BooleanSupplier expired = () -> nanoTime.getAsLong() - deadline > 0 || caller.isCancelled();
         reply.setConditionsApplied(true).setPatternApplied(true).setLogqlApplied(true);
         try {
             if (request.hasLogRange()) {
-                reply.setLogRange(tally(store, request.getLogRange(), expired, reply::addWarnings)
+                reply.setLogRange(tally(store, request.getLogRange(), expired, spare, reply::addWarnings)
                         .toPart());
             } else if (request.hasLogSummary()) {
-                LogSummary.read(store, backlogs.get(), request, node.get(), expired, reply);
+                LogSummary.read(store, backlogs.get(), request, node.get(), expired, spare, reply);
             } else if (!request.getLogs().getAround().isEmpty()) {
                 around(store, request, expired, reply);
             } else if (LogTail.continues(request.getLogs())) {
                 arrivals(store, scan(request.getLogs(), expired), request, reply);
             } else if (mayMatch(store, request.getLogs())) {
-                search(store, scan(request.getLogs(), expired), request, reply);
+                SearchScan scan = new SearchScan(request.getLogs(), request, node.get(), expired);
+                scan.spareThreads = spare;
+                search(store, scan, reply);
             }
         } catch (QueryException refused) {
             reply.setLogError(refused.getMessage());
@@ -94,17 +117,22 @@ public record LogShard(
                 .setForRule(true)
                 .build();
         Map<String, Long> counts = new HashMap<>();
-        tally(store, request, expired, warning -> {})
+        tally(store, request, expired, null, warning -> {})
                 .totals()
                 .forEach((labels, count) -> counts.put(labels.get(LogStream.SERVICE), count));
         return counts;
     }
 
     private RangeTally tally(
-            TraceStore store, LogRangeRequest request, BooleanSupplier expired, Consumer<String> warnings)
+            TraceStore store,
+            LogRangeRequest request,
+            BooleanSupplier expired,
+            @Nullable SpareThreads spare,
+            Consumer<String> warnings)
             throws StorageException {
         RangeTally tally = new RangeTally(request);
         TallyScan scan = new TallyScan(tally, request.getForRule(), node.get(), expired);
+        scan.spareThreads = spare;
         TimeRange whole = tally.range();
         boolean forRule = request.getForRule();
         Map<Long, Long> ranges = forRule
@@ -118,54 +146,42 @@ public record LogShard(
         return tally;
     }
 
-    private void search(TraceStore store, PipelineScan scan, ShardRequest request, ShardReply.Builder reply)
-            throws StorageException {
-        scan.order = request.getLogs().getOldestFirst() ? LogScan.Order.OLDEST_FIRST : LogScan.Order.NEWEST_FIRST;
-        scan.tiers = Set.of(Tier.values());
-        scan.origins = origin -> true;
-        FirstLogs<AppLog> found = first(store, scan, request, scan::matches);
-        reply.addAllLogs(found.values()).setTruncated(found.isFull()).setLogPosition(scan.position);
+    private void search(TraceStore store, SearchScan scan, ShardReply.Builder reply) throws StorageException {
+        scan.run(store);
+        reply.addAllLogs(scan.found.values()).setTruncated(scan.found.isFull()).setLogPosition(scan.position);
         // A full page has narrowed the range to what it covers.
         reply.addAllWarnings(scan.gaps(store, backlogs.get(), scan.fromNanos, scan.toNanos));
-    }
-
-    private FirstLogs<AppLog> first(TraceStore store, PipelineScan scan, ShardRequest request, Predicate<LogLine> test)
-            throws StorageException {
-        FirstLogs<AppLog> found = new FirstLogs<>(scan, request.getLimit(), request.getMaxBytes());
-        String holder = node.get();
-        scan.run(store, request.getFromNanos(), request.getToNanos(), line -> {
-            if (found.wants(line.row()) && test.test(line)) {
-                LogEntry entry = line.row().entry();
-                AppLog log = LogMapper.describe(
-                        entry, line, holder, request.getLogs().getLabels());
-                found.add(line.row(), entry, log, LogMapper.size(log));
-            }
-            return true;
-        });
-        return found;
     }
 
     private void around(TraceStore store, ShardRequest request, BooleanSupplier expired, ShardReply.Builder reply)
             throws StorageException {
         LogId id = LogId.parse(request.getLogs().getAround());
         long time = id.rank().timeNanos();
-        PipelineScan scan = scan(SearchLogsRequest.getDefaultInstance(), expired);
-        scan.tiers = Set.of(id.rank().position() < 0 ? Tier.KEPT : Tier.RECENT);
-        scan.origins = origin -> origin.hashCode() == id.originHash();
-        Predicate<LogLine> isLater = line -> FirstLogs.Rank.of(line.row()).compareTo(id.rank()) > 0;
-        scan.order = LogScan.Order.OLDEST_FIRST;
         ShardRequest after = request.toBuilder()
                 .setFromNanos(time)
                 .setToNanos(time + CONTEXT_NANOS)
                 .build();
-        first(store, scan, after, isLater).values().forEach(log -> reply.addLogs(0, log));
-        scan.order = LogScan.Order.NEWEST_FIRST;
+        neighbours(store, id, true, after, expired).forEach(log -> reply.addLogs(0, log));
         ShardRequest before = request.toBuilder()
                 .setFromNanos(time - CONTEXT_NANOS)
                 .setToNanos(time + 1)
                 .setLimit(request.getLimit() + 1)
                 .build();
-        reply.addAllLogs(first(store, scan, before, isLater.negate()).values());
+        reply.addAllLogs(neighbours(store, id, false, before, expired));
+    }
+
+    /** The nearest come first. A line counts among its own earlier neighbours. */
+    private List<AppLog> neighbours(
+            TraceStore store, LogId id, boolean later, ShardRequest request, BooleanSupplier expired)
+            throws StorageException {
+        SearchLogsRequest all =
+                SearchLogsRequest.newBuilder().setOldestFirst(later).build();
+        SearchScan scan = new SearchScan(all, request, node.get(), expired);
+        scan.tiers = Set.of(id.rank().position() < 0 ? Tier.KEPT : Tier.RECENT);
+        scan.origins = origin -> origin.hashCode() == id.originHash();
+        scan.condition = line -> (FirstLogs.Rank.of(line.row()).compareTo(id.rank()) > 0) == later;
+        scan.run(store);
+        return scan.found.values();
     }
 
     /** In order of arrival. */

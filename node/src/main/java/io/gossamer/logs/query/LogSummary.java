@@ -18,6 +18,7 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.storage.trace.internal.LogScan;
+import io.gossamer.storage.trace.internal.SpareThreads;
 import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.telemetry.query.PageTokens;
 import io.gossamer.telemetry.query.QueryRun;
@@ -30,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Counts log records by time and by pattern. Each node counts its own, and only the counts travel. */
 final class LogSummary {
@@ -139,14 +141,15 @@ final class LogSummary {
             ShardRequest request,
             String node,
             BooleanSupplier expired,
+            @Nullable SpareThreads threads,
             ShardReply.Builder reply)
             throws StorageException {
         long least = (request.getToNanos() - request.getFromNanos()) / STEPS_MAX;
         LogSummary sum = new LogSummary(
                 Math.max(Math.max(1, least), request.getLogSummary().getStepNanos()));
         SearchLogsRequest filter = request.getLogSummary().getFilter();
-        Scan scan = sum
-        .new Scan(SearchTranslator.translate(filter), filter.getVolumeOnly() ? 0 : RECORDS_MAX, node, expired);
+        Scan scan = sum.new Scan(filter, filter.getVolumeOnly() ? 0 : RECORDS_MAX, node, expired);
+        scan.spareThreads = threads;
         scan.run(store, request.getFromNanos(), request.getToNanos(), scan::add);
         reply.setLogSummary(sum.reply(request.getLimit()))
                 .setTruncated(!filter.getVolumeOnly() && sum.records > RECORDS_MAX)
@@ -155,13 +158,35 @@ final class LogSummary {
 
     /** Reads the newest lines for their patterns, and counts the others in groups. */
     private final class Scan extends PipelineScan {
+        private final SearchLogsRequest filter;
         private final int readMax;
         private int testedSeverity;
         private long testedNanos;
 
-        Scan(LogPipeline pipeline, int readMax, String node, BooleanSupplier expired) {
+        Scan(SearchLogsRequest filter, int readMax, String node, BooleanSupplier expired) {
+            this(filter, SearchTranslator.translate(filter), readMax, node, expired);
+        }
+
+        private Scan(
+                SearchLogsRequest filter, LogPipeline pipeline, int readMax, String node, BooleanSupplier expired) {
             super(pipeline, pipeline.wanted(List.of()), node, expired);
+            this.filter = filter;
             this.readMax = readMax;
+        }
+
+        /** A fork only counts, so its result is no larger than the steps. */
+        @Override
+        public @Nullable Fork fork() {
+            if (records < readMax) {
+                return null;
+            }
+            LogSummary part = new LogSummary(stepNanos);
+            Scan other = part.new Scan(filter, 0, node, expired);
+            return forkTo(
+                    other,
+                    other::add,
+                    () -> 0,
+                    () -> LogSummary.this.add(part.reply(0).build()));
         }
 
         boolean add(LogLine line) {

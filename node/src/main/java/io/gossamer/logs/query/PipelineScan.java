@@ -1,6 +1,7 @@
 package io.gossamer.logs.query;
 
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.logs.logql.LogLimits;
 import io.gossamer.logs.logql.LogLine;
 import io.gossamer.logs.logql.LogPipeline;
 import io.gossamer.logs.logql.LogStream;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +26,8 @@ class PipelineScan extends LogScan<LogStream> {
     private final LogPipeline pipeline;
     private final WantedLabels wanted;
     private final WantedLabels wantedByStages;
-    private final String node;
-    private final BooleanSupplier expired;
+    final String node;
+    final BooleanSupplier expired;
     private Predicate<LogLine> visitor = line -> false;
     private int rows;
 
@@ -50,6 +52,38 @@ class PipelineScan extends LogScan<LogStream> {
         toNanos = to;
         visitor = each;
         store.scanLogs(this);
+    }
+
+    /**
+     * Makes a new scan a fork of this one.
+     *
+     * @param heldBytes the size of its result
+     * @param join adds its result to that of this scan
+     */
+    final Fork forkTo(PipelineScan other, Predicate<LogLine> each, LongSupplier heldBytes, Runnable join) {
+        other.fromNanos = fromNanos;
+        other.toNanos = toNanos;
+        other.tiers = tiers;
+        other.origins = origins;
+        other.visitor = each;
+        return new Fork() {
+            @Override
+            public LogScan<?> scan() {
+                return other;
+            }
+
+            @Override
+            public boolean isFull() {
+                return heldBytes.getAsLong() > LogLimits.FORK_BYTES_MAX;
+            }
+
+            @Override
+            public void join() {
+                leftOut.addAll(other.leftOut);
+                segmentsRead += other.segmentsRead;
+                join.run();
+            }
+        };
     }
 
     boolean matches(LogLine line) {

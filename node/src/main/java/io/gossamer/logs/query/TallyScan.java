@@ -26,13 +26,24 @@ final class TallyScan extends PipelineScan {
     }
 
     void run(TraceStore store, long from, long to) throws StorageException {
-        run(store, from, to, line -> {
-            RangeTally.Sample sample = sample(line, line.row().timeNanos());
-            if (sample != null) {
-                tally.add(sample);
-            }
-            return true;
-        });
+        run(store, from, to, this::add);
+    }
+
+    private boolean add(LogLine line) {
+        RangeTally.Sample sample = sample(line, line.row().timeNanos());
+        if (sample != null) {
+            tally.add(sample);
+        }
+        return true;
+    }
+
+    @Override
+    public @Nullable Fork fork() {
+        if (tally.needsOrder()) {
+            return null;
+        }
+        TallyScan other = new TallyScan(tally.emptyCopy(), forRule, node, expired);
+        return forkTo(other, other::add, other.tally::heapBytes, () -> tally.merge(other.tally.toPart()));
     }
 
     private RangeTally.@Nullable Sample sample(LogLine line, long nanos) {

@@ -10,6 +10,7 @@ import io.gossamer.logs.push.LokiPush;
 import io.gossamer.promql.QueryResult;
 import io.gossamer.promql.syntax.Steps;
 import io.gossamer.proto.AppLog;
+import io.gossamer.proto.LogVolume;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -109,7 +111,17 @@ class BlockSearchTest {
             }
             int rounds = Integer.getInteger("fuzz.rounds", 200);
             int answered = 0;
+            AtomicLong periods = new AtomicLong();
+            List<ScanThreads> threads = List.of(
+                    ScanThreads.NONE,
+                    mesh.threads,
+                    new ScanThreads(
+                            4,
+                            task -> new Thread(task).start(),
+                            () -> 1,
+                            () -> periods.incrementAndGet() * ScanThreads.PERIOD.toNanos()));
             for (int round = 0; round < rounds; round++) {
+                mesh.threads = threads.get(round % threads.size());
                 Filter first = filter();
                 Filter second = random.nextInt(4) == 0 ? filter() : new Filter("", line -> true);
                 String query = "{}" + first.text() + second.text();
@@ -118,6 +130,15 @@ class BlockSearchTest {
                 answered += matching.isEmpty() ? 0 : 1;
                 compareSearch(mesh, query, matching);
                 compareCount(mesh, query, matching);
+                SearchLogsRequest volume = SearchLogsRequest.newBuilder()
+                        .setQuery(query)
+                        .setVolumeOnly(true)
+                        .build();
+                assertThat(mesh.logs.summarize(volume).getVolumeList().stream()
+                                .mapToLong(LogVolume::getRecords)
+                                .sum())
+                        .as("%s", query)
+                        .isEqualTo(matching.size());
             }
             assertThat(answered).isBetween(rounds / 2, rounds - 1);
         }

@@ -4,6 +4,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Replies;
 import io.gossamer.logs.query.LogQueries;
 import io.gossamer.logs.query.LogShard;
+import io.gossamer.logs.query.ScanThreads;
 import io.gossamer.metrics.otlp.TestMetrics;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
@@ -41,6 +42,16 @@ public final class TestMesh implements Shards, AutoCloseable {
 
     /** The nodes whose scans of logs run out of time. */
     public final Set<String> slow = new HashSet<>();
+
+    private final Random idleCores = new Random(1);
+    private final AtomicLong periods = new AtomicLong();
+
+    /** By default, a scan of logs and its fork take turns on the calling thread, so that every test covers both and can be repeated. */
+    public ScanThreads threads = new ScanThreads(
+            2,
+            Runnable::run,
+            () -> idleCores.nextBoolean() ? 1 : -1,
+            () -> periods.incrementAndGet() * ScanThreads.PERIOD.toNanos());
 
     final TraceQueries queries = new TraceQueries(this, () -> NOW_MILLIS, () -> 0);
     public final LogQueries logs = new LogQueries(queries, () -> NOW_MILLIS);
@@ -107,7 +118,8 @@ public final class TestMesh implements Shards, AutoCloseable {
                         () -> node,
                         new SkewedLogs(),
                         () -> slow.contains(node) ? TimeUnit.MINUTES.toNanos(minutes.incrementAndGet()) : 0,
-                        () -> backlogs));
+                        () -> backlogs,
+                        threads));
                 // The first node coordinates.
                 try {
                     replies.answers().put(node, shard.read(request, node.equals("n1") ? direct : null));

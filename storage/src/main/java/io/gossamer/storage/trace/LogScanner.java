@@ -4,6 +4,7 @@ import io.gossamer.storage.trace.internal.LogCells;
 import io.gossamer.storage.trace.internal.LogScan;
 import io.gossamer.storage.trace.internal.LogSelection;
 import io.gossamer.storage.trace.internal.Needle;
+import io.gossamer.storage.trace.internal.ParallelScan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -19,13 +20,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Runs a {@link LogScan}. It rules out segments by time, words, cells, fields and bytes, in that order, before it decodes a row. */
-final class LogScanner<S> {
+final class LogScanner<S> implements ParallelScan.Reader<LogScanner.Block> {
     /** Bounds what a scan remembers of its origins. */
     private static final int ORIGIN_BYTES_MAX = 256 << 10;
 
-    private record Block(SegmentRef ref, long firstPosition) {}
+    record Block(SegmentRef ref, long firstPosition) {}
 
     private final LogScan<S> scan;
+    private final List<LogSelection> hiddenLogs;
     private final long startPosition;
     private final boolean hasWords;
 
@@ -53,6 +55,7 @@ final class LogScanner<S> {
     LogScanner(LogScan<S> scan, List<LogSelection> hidden) {
         hidden.forEach(selection -> finders.add(new Finder(selection)));
         this.scan = scan;
+        hiddenLogs = hidden;
         startPosition = scan.order == LogScan.Order.ARRIVAL ? scan.position : Long.MIN_VALUE;
         hasWords = scan.required.stream().anyMatch(any -> any.stream().allMatch(Needle::hasWords));
     }
@@ -70,11 +73,12 @@ final class LogScanner<S> {
                     ? -block.ref().info().maxStart
                     : block.ref().info().minStart));
         }
-        for (Block block : blocks) {
-            if (!read(block.ref(), block.firstPosition())) {
-                return;
-            }
-        }
+        new ParallelScan<>(scan, blocks, fork -> new LogScanner<>(fork, hiddenLogs)).run(this);
+    }
+
+    @Override
+    public boolean read(Block block) throws IOException {
+        return read(block.ref(), block.firstPosition());
     }
 
     /** Returns whether the scan goes on. */

@@ -61,12 +61,37 @@ public final class FirstLogs<T> {
     }
 
     public boolean wants(LogRow row) {
-        return last == null || order.compare(Rank.of(row), last) < 0;
+        return last == null || isBeforeLast(Rank.of(row));
+    }
+
+    private boolean isBeforeLast(Rank rank) {
+        return last == null || order.compare(rank, last) < 0;
     }
 
     /** Adds a row that it {@link #wants}. */
     public void add(LogRow row, LogEntry entry, T value, long size) {
-        Rank rank = Rank.of(row);
+        add(Rank.of(row), entry, value, size);
+    }
+
+    /** Adds what a fork has found. If that was full, it has skipped later records, so none of those is kept here either. */
+    public void addAll(FirstLogs<T> other) {
+        other.held.forEach((rank, each) -> {
+            if (isBeforeLast(rank)) {
+                add(rank, each.entry(), each.value(), each.bytes());
+            }
+        });
+        if (other.last != null && isBeforeLast(other.last)) {
+            List.copyOf(held.tailMap(other.last, false).keySet()).forEach(this::remove);
+            endAt(other.last);
+        }
+    }
+
+    /** An estimate of its heap. */
+    public long heldBytes() {
+        return bytes + entryBytes;
+    }
+
+    private void add(Rank rank, LogEntry entry, T value, long size) {
         Rank copy = ranks.get(entry);
         if (copy != null) {
             if (order.compare(copy, rank) < 0) {
@@ -83,12 +108,16 @@ public final class FirstLogs<T> {
             remove(held.lastKey());
         }
         if (held.size() == limit || bytes > bytesMax || entryBytes > TraceStore.BATCH_BYTES_MAX) {
-            last = held.lastKey();
-            if (scan.order == LogScan.Order.NEWEST_FIRST) {
-                scan.fromNanos = last.timeNanos();
-            } else {
-                scan.toNanos = last.timeNanos() + 1;
-            }
+            endAt(held.lastKey());
+        }
+    }
+
+    private void endAt(Rank rank) {
+        last = rank;
+        if (scan.order == LogScan.Order.NEWEST_FIRST) {
+            scan.fromNanos = rank.timeNanos();
+        } else {
+            scan.toNanos = rank.timeNanos() + 1;
         }
     }
 

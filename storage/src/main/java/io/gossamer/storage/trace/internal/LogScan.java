@@ -29,6 +29,20 @@ public abstract class LogScan<S> {
         long bytes();
     }
 
+    /** Another scan with the same question, which reads some of the segments on another thread. Its visits must all return true. */
+    public interface Fork {
+        LogScan<?> scan();
+
+        /** Whether it holds so much that it should read no more. */
+        boolean isFull();
+
+        /** Adds its result to the first scan, on the thread of that, once both have ended. */
+        void join();
+    }
+
+    /** Without them, the scan is never forked. */
+    public @Nullable SpareThreads spareThreads;
+
     public long fromNanos;
 
     /** Exclusive. */
@@ -52,6 +66,11 @@ public abstract class LogScan<S> {
 
     /** Returns false to end the scan. */
     public abstract boolean visit(S selected, LogRow row);
+
+    /** Null while the result depends on the order in which segments are read. */
+    public @Nullable Fork fork() {
+        return null;
+    }
 
     /** Called before each segment. It may throw to end the scan. */
     public void checkDeadline() {}
