@@ -19,6 +19,7 @@ import io.gossamer.bench.daemon.KubernetesBench;
 import io.gossamer.bench.daemon.LargeMeshBench;
 import io.gossamer.bench.daemon.LeaderOf500Bench;
 import io.gossamer.bench.daemon.LogSearchBench;
+import io.gossamer.bench.daemon.LogStormBench;
 import io.gossamer.bench.daemon.ManyHoldersBench;
 import io.gossamer.bench.daemon.MembersLatencyBench;
 import io.gossamer.bench.daemon.ProgramCrashBench;
@@ -124,6 +125,7 @@ public final class Bench {
         all.put("long-life", LongLifeBench::run);
         all.put("aged", AgedBench::run);
         all.put("log-search", LogSearchBench::run);
+        all.put("log-storm", LogStormBench::run);
         all.put("program-crash", ProgramCrashBench::run);
         all.put("rules", RulesBench::run);
         all.put("history", HistoryBench::run);

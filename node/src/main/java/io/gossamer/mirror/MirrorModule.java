@@ -45,6 +45,8 @@ public final class MirrorModule implements NodeModule {
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(1);
 
+    private static final String SENDER_THREAD = "gossamer-mirror";
+
     private final NodeContext context;
     private final MembershipModule membership;
     private final Supplier<Duration> lastMinutesRetention;
@@ -54,7 +56,7 @@ public final class MirrorModule implements NodeModule {
     private final CopySender sender;
     private final CopyReads reads;
     private final ScheduledExecutorService sending =
-            Executors.newSingleThreadScheduledExecutor(Niceness.threads("gossamer-mirror"));
+            Executors.newSingleThreadScheduledExecutor(Niceness.threads(SENDER_THREAD));
     private final ScheduledExecutorService upkeep =
             Executors.newSingleThreadScheduledExecutor(Niceness.threads("gossamer-mirror-upkeep"));
     private final WorkerPool receiving;
@@ -161,6 +163,11 @@ public final class MirrorModule implements NodeModule {
     /** Says that another node has been given all spans and logs. */
     public void markHandedOver() {
         sender.markHandedOver();
+    }
+
+    /** Whether the thread of this name reads the feeds and sends their pages. */
+    public static boolean isSender(String thread) {
+        return thread.matches(SENDER_THREAD + "-\\d+");
     }
 
     @Override

@@ -91,7 +91,7 @@ record AgedSite(int lines, boolean json, long endMillis) {
                         >= count);
     }
 
-    private String line(int service, int line, Random random) {
+    String line(int service, int line, Random random) {
         Instant time = Instant.ofEpochMilli(millisOf(line));
         int dice = random.nextInt(100);
         int status = dice == 0 ? 502 : dice < 4 ? 404 : dice < 12 ? 304 : 200;

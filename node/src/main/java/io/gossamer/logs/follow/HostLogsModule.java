@@ -7,10 +7,12 @@ import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
+import io.gossamer.core.os.ProcessCpu;
 import io.gossamer.history.hosts.HostsConfig;
 import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.logs.logql.EntryFilter;
+import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Endpoint;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
@@ -245,9 +247,13 @@ public final class HostLogsModule implements NodeModule {
         }
     }
 
-    /** Stores for one thread, and charges the budget with that thread's CPU time and with what the ingest thread spends for it. */
+    /**
+     * Stores for one thread. It charges the budget with that thread's CPU time, with what the ingest thread spends for it, and with its part of
+     * the background work, which includes sending copies.
+     */
     private final class MeteredSink implements LogSink {
         private final CpuBudget.Account account = budget.open(0, context.clock().monotonicNanos());
+        private final BackgroundCharge background = new BackgroundCharge(new ProcessCpu(MirrorModule::isSender)::take);
         private long storeCpuNanos;
 
         @Override
@@ -256,9 +262,10 @@ public final class HostLogsModule implements NodeModule {
         }
 
         long pauseNanos() {
+            long ownNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() + storeCpuNanos;
             return account.pauseNanos(
                     context.config().section(LogLoadConfig.SECTION).cpuPercent(),
-                    ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() + storeCpuNanos,
+                    ownNanos + background.nanosAfter(ownNanos),
                     context.clock().monotonicNanos());
         }
     }
