@@ -1,7 +1,5 @@
 package io.gossamer.bench.daemon;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.bench.metrics.NodeClient;
 import io.gossamer.bench.report.Call;
@@ -12,7 +10,6 @@ import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.proto.QueryRulesGrpc;
 import io.gossamer.proto.TestRulesRequest;
 import java.io.IOException;
-import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,11 +29,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * {@code aged [--n LINES] [--how logfmt|json] [--against RELEASE]}: fills this version and a release with an {@link AgedSite}, and compares
- * the CPU time of everyday queries. Without {@code --n}, it does so for a tenth of three days and then for all.
+ * {@code aged [--n LINES] [--how logfmt|json] [--against RELEASE] [--only scans]}: fills this version and a release with an
+ * {@link AgedSite}, and compares the CPU time of everyday queries, and then the {@link AgedScans}. Without {@code --n}, it does so for a tenth of three days and then for all.
  */
 @NullMarked
 public final class AgedBench {
+    /** The targets for ingest and everyday queries refer to this release, and those for scans to any later one. */
+    private static final String WITHOUT_CELLS = "0.5.0";
+
+    private static final String UNTHROTTLED = "journal: never, cpu_percent: 100";
     private static final int HEAVY_QUERIES = 6;
     private static final int LATENCY_ROUNDS = 101;
     private static final Map<String, Integer> SAVINGS =
@@ -55,10 +56,14 @@ public final class AgedBench {
     private final AgedSite site;
     private final AgedNode released;
     private final AgedNode current;
+    private final boolean releaseHasCells;
+    private final boolean onlyScans;
     private final Figures figures;
     private final long startedNanos = System.nanoTime();
 
-    private AgedBench(AgedSite site, AgedNode released, AgedNode current) {
+    private AgedBench(AgedSite site, AgedNode released, AgedNode current, boolean releaseHasCells, boolean onlyScans) {
+        this.releaseHasCells = releaseHasCells;
+        this.onlyScans = onlyScans;
         this.site = site;
         this.released = released;
         this.current = current;
@@ -71,20 +76,31 @@ public final class AgedBench {
         if (!List.of("json", "logfmt").contains(format)) {
             throw new IllegalArgumentException("--how takes logfmt or json");
         }
-        Path release = Releases.launcher(call.options().getOrDefault("against", "0.5.0"));
+        if (!call.options().getOrDefault("only", "scans").equals("scans")) {
+            throw new IllegalArgumentException("--only takes scans");
+        }
+        String against = call.options().getOrDefault("against", WITHOUT_CELLS);
+        boolean hasCells = !against.equals(WITHOUT_CELLS);
+        Path release = Releases.launcher(against);
         boolean met = true;
         for (int lines : call.options().containsKey("n")
                 ? List.of(call.number("n", 0))
                 : List.of(AgedSite.THREE_DAYS_LINES / 10, AgedSite.THREE_DAYS_LINES)) {
             Path directory = Files.createTempDirectory("gossamer-bench");
-            try (AgedNode released = new AgedNode("released", release, directory, "journal: never");
-                    AgedNode current =
-                            new AgedNode("current", call.launcher(), directory, "journal: never, cpu_percent: 100")) {
+            try (AgedNode released =
+                            new AgedNode("released", release, directory, hasCells ? UNTHROTTLED : "journal: never");
+                    AgedNode current = new AgedNode("current", call.launcher(), directory, UNTHROTTLED)) {
                 AgedSite site = new AgedSite(
                         lines,
                         format.equals("json"),
                         Instant.now().truncatedTo(ChronoUnit.MINUTES).toEpochMilli());
-                met &= new AgedBench(site, released, current).compare();
+                met &= new AgedBench(
+                                site,
+                                released,
+                                current,
+                                hasCells,
+                                call.options().containsKey("only"))
+                        .compare();
             } finally {
                 DaemonProcess.deleteTree(directory);
             }
@@ -94,6 +110,17 @@ public final class AgedBench {
 
     private boolean compare() throws Exception {
         fill();
+        if (!onlyScans) {
+            compareEverydayQueries();
+        }
+        new AgedScans(site, released, current, figures, releaseHasCells).compare();
+        released.close();
+        measureBesideScans(current.client);
+        noteTime("done");
+        return figures.end();
+    }
+
+    private void compareEverydayQueries() throws Exception {
         // Both answer after a restart, with the same code still to compile.
         released.start();
         current.start();
@@ -108,10 +135,8 @@ public final class AgedBench {
                 figures.atMost(query.getKey() + "_failures", 1, 0);
             }
         }
-        released.close();
-        measureBesideScans(current.client);
-        noteTime("done");
-        return figures.end();
+        released.stop();
+        current.stop();
     }
 
     private void noteTime(String stage) {
@@ -132,24 +157,36 @@ public final class AgedBench {
             site.sendSpans(released.start());
             sending.get();
             noteTime("spans_stored");
-            site.sendSeries(released.client, beside);
+            if (!onlyScans) {
+                site.sendSeries(released.client, beside);
+            }
         } finally {
             beside.shutdownNow();
         }
 
         released.stop();
         current.stop();
-        current.copySeriesOf(released);
-        noteTime("series_stored");
+        if (!onlyScans) {
+            current.copySeriesOf(released);
+            noteTime("series_stored");
+        }
     }
 
     private void compareIngest(AgedNode.Ingest then, AgedNode.Ingest now) {
         figures.put("released_ingest_cpu_seconds", then.cpuSeconds());
         figures.put("current_ingest_cpu_seconds", now.cpuSeconds());
-        figures.atMost("ingest_cpu_ratio", now.cpuSeconds() / then.cpuSeconds(), 0.6);
+        putIngestRatio("ingest_cpu_ratio", now.cpuSeconds() / then.cpuSeconds());
         figures.put("released_bytes_per_line", then.bytesPerLine());
         figures.put("current_bytes_per_line", now.bytesPerLine());
-        figures.atMost("ingest_disk_ratio", now.bytesPerLine() / then.bytesPerLine(), 0.6);
+        putIngestRatio("ingest_disk_ratio", now.bytesPerLine() / then.bytesPerLine());
+    }
+
+    private void putIngestRatio(String name, double ratio) {
+        if (releaseHasCells) {
+            figures.put(name, ratio);
+        } else {
+            figures.atMost(name, ratio, 0.6);
+        }
     }
 
     private void compareQuery(String name, String path) throws IOException, InterruptedException {
@@ -158,14 +195,9 @@ public final class AgedBench {
         if (now.cutOff()) {
             throw new IOException("this version cut it off");
         }
-        if (!then.cutOff() && !then.answer().equals(now.answer())) {
-            System.out.println("The two versions answer " + name + " differently:");
-            System.out.println(fromDifference(then.answer(), now.answer()));
-            System.out.println(fromDifference(now.answer(), then.answer()));
-            figures.atMost(name + "_differing_answers", 1, 0);
-        }
+        compareAnswers(name, then, now, figures);
         double saving = then.cpuMillis() / now.cpuMillis();
-        if (SAVINGS.containsKey(name) && site.lines() >= AgedSite.THREE_DAYS_LINES) {
+        if (!releaseHasCells && SAVINGS.containsKey(name) && site.lines() >= AgedSite.THREE_DAYS_LINES) {
             figures.atLeast(name + "_saving", saving, SAVINGS.get(name));
         } else {
             figures.put(name + "_saving", saving);
@@ -178,6 +210,15 @@ public final class AgedBench {
         return cost;
     }
 
+    static void compareAnswers(String name, AgedNode.Cost then, AgedNode.Cost now, Figures figures) {
+        if (!then.cutOff() && !then.answer().equals(now.answer())) {
+            System.out.println("The two versions answer " + name + " differently:");
+            System.out.println(fromDifference(then.answer(), now.answer()));
+            System.out.println(fromDifference(now.answer(), then.answer()));
+            figures.atMost(name + "_differing_answers", 1, 0);
+        }
+    }
+
     private static String fromDifference(String answer, String other) {
         int start = Math.max(0, Arrays.mismatch(answer.toCharArray(), other.toCharArray()) - 100);
         return answer.substring(start, Math.min(answer.length(), start + 400));
@@ -187,50 +228,39 @@ public final class AgedBench {
         long all = site.lengthMillis();
         long third = all / 3;
         Map<String, String> paths = new LinkedHashMap<>();
-        paths.put("word", loki("query_range", "{} |~ `\\b" + AgedSite.requestId(1) + "\\b`", all));
-        paths.put("substring", loki("query_range", "{} |= `no-such`", third));
-        paths.put("quiet_program", loki("query_range", "{service_name=`cron`}", third) + "&limit=1000");
+        paths.put("word", site.loki("query_range", "{} |~ `\\b" + AgedSite.requestId(1) + "\\b`", all));
+        paths.put("substring", site.loki("query_range", "{} |= `no-such`", third));
+        paths.put("quiet_program", site.loki("query_range", "{service_name=`cron`}", third) + "&limit=1000");
         paths.put("trace", lookup());
-        paths.put("promql", range("/prometheus/api/v1/query_range", "sum by (job) (rate(x_total[5m]))", 7 * third));
+        paths.put(
+                "promql", site.range("/prometheus/api/v1/query_range", "sum by (job) (rate(x_total[5m]))", 7 * third));
         paths.put(
                 "quantile",
-                loki(
+                site.loki(
                         "query_range",
                         "quantile_over_time(0.99, {service_name=`nginx`} | unwrap http_server_request_duration [STEP]) by (service_name)",
                         third));
         paths.put(
                 "count_by_field",
-                loki(
+                site.loki(
                         "query_range",
                         "sum by (http_response_status_code) (count_over_time({service_name=`nginx`}[STEP]))",
                         third));
         paths.put(
                 "count_by_parser",
-                loki(
+                site.loki(
                         "query_range",
                         "sum by (status) (count_over_time({service_name=`shop`} | " + (site.json() ? "json" : "logfmt")
                                 + " [STEP]))",
                         third));
-        paths.put("label_values", loki("label/service_name/values", "{}", all));
-        paths.put("volume", loki("query_range", "sum by (level) (count_over_time({}[STEP]))", all));
-        paths.put("level_search", loki("query_range", "{} | detected_level=`fatal`", all));
+        paths.put("label_values", site.loki("label/service_name/values", "{}", all));
+        paths.put("volume", site.loki("query_range", "sum by (level) (count_over_time({}[STEP]))", all));
+        paths.put("level_search", site.loki("query_range", "{} | detected_level=`fatal`", all));
         return paths;
     }
 
     private static String lookup() {
         return "/api/v2/trace/" + AgedSite.requestId(1);
-    }
-
-    private String loki(String endpoint, String query, long millis) {
-        return range("/loki/api/v1/" + endpoint, query, millis);
-    }
-
-    /** Up to 288 steps of whole minutes, as a dashboard asks for them. */
-    private String range(String path, String query, long millis) {
-        long minutes = (millis + 59_999) / 60_000;
-        String step = (minutes + 287) / 288 + "m";
-        return path + "?query=" + URLEncoder.encode(query.replace("STEP", step), UTF_8) + "&step=" + step + "&start="
-                + (site.endMillis() / 1000 - 60 * minutes) + "&end=" + site.endMillis() / 1000;
     }
 
     private void measureBesideScans(NodeClient node) throws Exception {
@@ -288,7 +318,8 @@ public final class AgedBench {
 
     /** Ends only by an exception. A scan may run out of time, or wait too long for its turn. */
     private boolean scanForEver(NodeClient node) throws IOException, InterruptedException {
-        String heavy = loki("query_range", "sum(count_over_time({} |~ `\\d[a-f]{9}\\d` [STEP]))", site.lengthMillis());
+        String heavy =
+                site.loki("query_range", "sum(count_over_time({} |~ `\\d[a-f]{9}\\d` [STEP]))", site.lengthMillis());
         while (true) {
             HttpResponse<String> reply = node.http().send(heavy);
             if (reply.statusCode() / 100 == 4) {

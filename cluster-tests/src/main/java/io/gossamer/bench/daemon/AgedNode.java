@@ -1,6 +1,7 @@
 package io.gossamer.bench.daemon;
 
 import io.gossamer.bench.metrics.NodeClient;
+import io.gossamer.bench.report.Releases;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.DaemonProcess;
 import java.io.IOException;
@@ -24,17 +25,19 @@ final class AgedNode implements AutoCloseable {
     /** What following the site's logs took. */
     record Ingest(double cpuSeconds, double bytesPerLine) {}
 
-    /** The daemon's CPU time for one request. If that was cut off, the time is a lower bound. */
-    record Cost(double cpuMillis, boolean cutOff, String answer) {}
+    /** The mean time of one request, and the daemon's CPU time for it. If it was cut off, they are lower bounds. */
+    record Cost(double millis, double cpuMillis, boolean cutOff, String answer) {}
 
     final String name;
     final NodeClient client;
     private final DaemonProcess daemon;
+    private final Path launcher;
     private final Path logs;
 
     /** @param logSettings entries of {@code host.logs}, in YAML's flow style */
     AgedNode(String name, Path launcher, Path parent, String logSettings) throws IOException {
         this.name = name;
+        this.launcher = launcher;
         Path directory = parent.resolve(name);
         logs = Files.createDirectories(directory.resolve("logs"));
         for (String service : AgedSite.SERVICES) {
@@ -75,6 +78,21 @@ final class AgedNode implements AutoCloseable {
     NodeClient start() throws IOException {
         daemon.start();
         return client.awaitReady();
+    }
+
+    /** A first query loads classes, so it is timed with the class archive that an installed daemon has. */
+    NodeClient startWithArchive() throws IOException, InterruptedException {
+        Releases.withArchive(launcher);
+        daemon.addVariable("GOSSAMER_CDS", "");
+        return start();
+    }
+
+    /** Times a single request. */
+    double millisOf(String path) throws IOException, InterruptedException {
+        client.http().get("/readyz");
+        long start = System.nanoTime();
+        client.http().get(path);
+        return (System.nanoTime() - start) / 1e6;
     }
 
     void stop() {
@@ -118,12 +136,14 @@ final class AgedNode implements AutoCloseable {
 
     private Cost repeat(String path) throws IOException, InterruptedException {
         ThreadCpu before = ThreadCpu.of(daemon.pid());
+        long start = System.nanoTime();
         int rounds = 0;
         HttpResponse<String> reply;
         do {
             reply = client.http().send(path);
             rounds++;
         } while (System.nanoTime() - before.atNanos() < TRIAL.toNanos());
+        double millis = (System.nanoTime() - start) / 1e6 / rounds;
         double cpuMillis = 1e3 * ThreadCpu.of(daemon.pid()).cpuSecondsSince(before) / rounds;
         // Each daemon follows files of its own.
         String body = reply.body().replace(logs.toString(), "");
@@ -132,7 +152,8 @@ final class AgedNode implements AutoCloseable {
             throw new IOException("the " + name + " daemon answered " + body);
         }
         // A release may show a JSON line as its message, so lines are compared by their times.
-        return new Cost(cpuMillis, cutOff, body.replaceAll("(\\[\"\\d{19}\"),\"(?:[^\"\\\\]++|\\\\.)*+\"", "$1"));
+        return new Cost(
+                millis, cpuMillis, cutOff, body.replaceAll("(\\[\"\\d{19}\"),\"(?:[^\"\\\\]++|\\\\.)*+\"", "$1"));
     }
 
     @Override

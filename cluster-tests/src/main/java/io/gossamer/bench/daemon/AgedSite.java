@@ -1,5 +1,8 @@
 package io.gossamer.bench.daemon;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.Gson;
 import io.gossamer.bench.metrics.CounterLoad;
 import io.gossamer.bench.metrics.NodeClient;
 import io.gossamer.cluster.Await;
@@ -8,6 +11,7 @@ import io.gossamer.proto.IngestStatusRequest;
 import io.gossamer.proto.TraceIngestGrpc;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.net.URLEncoder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -15,9 +19,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
@@ -34,11 +40,15 @@ record AgedSite(int lines, boolean json, long endMillis) {
     static final int FIVE_MINUTES_LINES = THREE_DAYS_LINES / (3 * 24 * 12);
     static final List<String> SERVICES = List.of("nginx", "shop", "cron");
 
+    /** Stands before the name of a service whose lines are pushed. */
+    static final String PUSHED = "pushed-";
+
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     /** The daemon is never more than two of these behind, so its files stay close in time. */
     private static final int CHUNK_LINES = 50_000;
 
+    private static final int LINES_PER_PUSH = 5_000;
     private static final int SPANS_PER_REQUEST = 2_000;
     private static final DateTimeFormatter ACCESS_TIME =
             DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss Z", Locale.US).withZone(ZoneOffset.UTC);
@@ -67,7 +77,7 @@ record AgedSite(int lines, boolean json, long endMillis) {
             List<StringBuilder> texts =
                     SERVICES.stream().map(service -> new StringBuilder()).toList();
             for (int line = first; line < Math.min(lines, first + CHUNK_LINES); line++) {
-                int service = line % 15_000 == 0 ? 2 : line % 2;
+                int service = serviceOf(line);
                 texts.get(service).append(line(service, line, random)).append('\n');
             }
             awaitStored(daemon, first - CHUNK_LINES);
@@ -79,6 +89,52 @@ record AgedSite(int lines, boolean json, long endMillis) {
             }
         }
         awaitStored(daemon, lines);
+    }
+
+    private static int serviceOf(int line) {
+        return line % 15_000 == 0 ? 2 : line % 2;
+    }
+
+    /** Sends each node the same lines as a shipper of Loki would, with a stream for each service. */
+    void pushLogs(List<NodeClient> nodes) throws IOException, InterruptedException {
+        Random random = new Random(1);
+        for (int first = 0; first < lines; first += LINES_PER_PUSH) {
+            List<List<List<String>>> values = SERVICES.stream()
+                    .<List<List<String>>>map(service -> new ArrayList<>())
+                    .toList();
+            for (int line = first; line < Math.min(lines, first + LINES_PER_PUSH); line++) {
+                values.get(serviceOf(line))
+                        .add(List.of(millisOf(line) + "000000", line(serviceOf(line), line, random)));
+            }
+            String body = new Gson()
+                    .toJson(Map.of(
+                            "streams",
+                            IntStream.range(0, SERVICES.size())
+                                    .mapToObj(service -> Map.of(
+                                            "stream",
+                                            Map.of("job", PUSHED + SERVICES.get(service)),
+                                            "values",
+                                            values.get(service)))
+                                    .toList()));
+            for (NodeClient node : nodes) {
+                if (node.http().post("/loki/api/v1/push", body).statusCode() != 204) {
+                    throw new IOException("the node refused pushed lines");
+                }
+            }
+        }
+    }
+
+    /** The path of a query of Loki's API about the site's last milliseconds. */
+    String loki(String endpoint, String query, long millis) {
+        return range("/loki/api/v1/" + endpoint, query, millis);
+    }
+
+    /** Up to 288 steps of whole minutes, as a dashboard asks for them. */
+    String range(String path, String query, long millis) {
+        long minutes = (millis + 59_999) / 60_000;
+        String step = (minutes + 287) / 288 + "m";
+        return path + "?query=" + URLEncoder.encode(query.replace("STEP", step), UTF_8) + "&step=" + step + "&start="
+                + (endMillis / 1000 - 60 * minutes) + "&end=" + endMillis / 1000;
     }
 
     private static void awaitStored(DaemonProcess daemon, int count) {
