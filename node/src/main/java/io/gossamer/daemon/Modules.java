@@ -179,7 +179,13 @@ final class Modules implements AutoCloseable {
                 SeriesFeed::stored,
                 loggedRequests));
         LogQueryModule logQuery = add(new LogQueryModule(
-                context, membership, telemetry, traceQuery.queries(), traceQuery.shard()::name, traceQuery::routes));
+                context,
+                membership,
+                telemetry,
+                traceQuery.queries(),
+                () -> traceQuery.queries().onlyOn(traceQuery.shard()::name),
+                traceQuery.shard()::name,
+                traceQuery::routes));
         traceQuery.shard().readLogsWith(logQuery.shard());
         traceQuery.readCopiedLogsWith(logQuery::copyReader);
         traceQuery.queries().findLogsWith(LogQueries::ofTrace);
@@ -298,7 +304,7 @@ final class Modules implements AutoCloseable {
         add(new LastMinutesModule(context, membership, mirror, alerting.detectors()));
         // It is closed before the stores that it reads.
         add(mirror);
-        add(new SelfHealthModule(context, replication, links, alerting.evaluations()));
+        add(new SelfHealthModule(context, replication, links, alerting.evaluations(), telemetry.warmUps()::hasStarted));
         add(new QuarantineModule(context));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
         add(new MeshConfigModule(context, replication, meshConfig, local, reload::use));

@@ -49,6 +49,7 @@ import io.gossamer.telemetry.keep.SpanFeed;
 import io.gossamer.telemetry.keep.TracePeers;
 import io.gossamer.telemetry.keep.TraceRouter;
 import io.gossamer.telemetry.keep.TransferService;
+import io.gossamer.telemetry.query.WarmUps;
 import io.gossamer.tracing.clean.SpanProcessor;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -103,6 +104,7 @@ public final class TelemetryModule implements NodeModule {
 
     private final CompletableFuture<Void> storeUsed = new CompletableFuture<>();
     private final AtomicLong diskBytes = new AtomicLong();
+    private final WarmUps warmUps = new WarmUps();
     private final Topic<SpanBatch> spans = new Topic<>("stored spans");
     private final Topic<List<LogEntry>> sentLogs = new Topic<>("received logs");
     private final Topic<List<LogEntry>> hostLogs = new Topic<>("host logs");
@@ -271,6 +273,10 @@ public final class TelemetryModule implements NodeModule {
     /** See {@link StoreHolder#hideLogs}. */
     public void hideLogs(Function<String, List<LogSelection>> byNode) {
         stores.hideLogs(byNode);
+    }
+
+    public WarmUps warmUps() {
+        return warmUps;
     }
 
     public SkewedLogs skewedLogs() {
@@ -460,6 +466,7 @@ public final class TelemetryModule implements NodeModule {
 
     @Override
     public void close() {
+        warmUps.close();
         ingestThread.shutdownNow();
         upkeepThreads.shutdownNow();
         forwarder.close();

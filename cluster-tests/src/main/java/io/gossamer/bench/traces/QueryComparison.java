@@ -108,7 +108,7 @@ final class QueryComparison {
         return (double) rounds * AgentWorkload.SPANS_PER_ROUND;
     }
 
-    private void queries(Targets targets) throws IOException {
+    private void queries(Targets targets) throws IOException, InterruptedException {
         LongFunction<Query> lookup = trace -> new Query("/api/v1/trace?trace_id=" + Workload.traceId(trace), "SELECT");
         LongFunction<Query> search = trace -> new Query(
                 "/api/v1/traces?attributes=" + encoded("url.path=" + workload.entryPath(trace)),
@@ -132,8 +132,7 @@ final class QueryComparison {
                 new Kind("warm_statistics", 0, Collections.nCopies(2 * LOOKUPS, statistics))));
     }
 
-    private void compare(List<Kind> kinds) throws IOException {
-        // This build goes second, so it has the disadvantage of timers that fell due while it was suspended.
+    private void compare(List<Kind> kinds) throws IOException, InterruptedException {
         Signals.stop(servers.get(0).pid());
         List<double[]> released;
         try {
@@ -164,7 +163,9 @@ final class QueryComparison {
     }
 
     /** The milliseconds of each query, by kind. */
-    private static List<double[]> time(TraceServer server, List<Kind> kinds) throws IOException {
+    private static List<double[]> time(TraceServer server, List<Kind> kinds) throws IOException, InterruptedException {
+        // A daemon that has just been resumed runs all the timers that fell due meanwhile.
+        Thread.sleep(1_000);
         List<double[]> times = new ArrayList<>();
         for (Kind kind : kinds) {
             double[] millis = new double[kind.queries().size()];

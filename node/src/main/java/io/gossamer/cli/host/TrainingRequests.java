@@ -20,7 +20,7 @@ import java.net.URLEncoder;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** The HTTP requests of {@link TrainAgentVerb}: one trace, and the queries that people make first. Their replies do not matter. */
+/** The HTTP requests of {@link TrainAgentVerb}: one trace, one line of a log, and the queries that people make first. Their replies do not matter. */
 @NullMarked
 final class TrainingRequests {
     private static final TraceId TRACE = new TraceId(1, 1);
@@ -36,6 +36,10 @@ final class TrainingRequests {
             "/api/v1/services",
             "/api/v1/dependencies",
             "/api/v1/logs",
+            "/api/v1/logs?query=cart",
+            "/api/v1/log-summary",
+            loki("{job=`cart`} |~ `\\bcart\\b` |= `empty` | logfmt"),
+            loki("sum by (msg) (count_over_time({job=`cart`} | json | drop __error__ [1m]))"),
             traceQl("{ status = error }"),
             traceQl("{} | quantile_over_time(duration, 0.99) by(span.url.path)"));
 
@@ -45,22 +49,37 @@ final class TrainingRequests {
         return "/api/v1/traceql?q=" + URLEncoder.encode(query, UTF_8);
     }
 
+    private static String loki(String query) {
+        return "/loki/api/v1/query_range?query=" + URLEncoder.encode(query, UTF_8);
+    }
+
     static void send(int port) throws IOException {
         List<SpanRecord> spans = List.of(
                 span("web", Span.SpanKind.SPAN_KIND_CLIENT, 1), span("cart", Span.SpanKind.SPAN_KIND_SERVER, 2));
-        HttpURLConnection post = open(port, "/v1/traces");
-        post.setDoOutput(true);
-        post.setRequestProperty("Content-Type", "application/x-protobuf");
-        try (OutputStream body = post.getOutputStream()) {
-            ExportTraceServiceRequest.newBuilder()
-                    .addAllResourceSpans(Otlp.resourceSpans(spans))
-                    .build()
-                    .writeTo(body);
-        }
-        finish(post);
+        post(
+                port,
+                "/v1/traces",
+                "application/x-protobuf",
+                ExportTraceServiceRequest.newBuilder()
+                        .addAllResourceSpans(Otlp.resourceSpans(spans))
+                        .build()
+                        .toByteArray());
+        String line = "{\"streams\":[{\"stream\":{\"job\":\"cart\"},\"values\":[[\""
+                + (System.currentTimeMillis() - 60_000) + "000000\",\"level=info msg=empty cart=1\"]]}]}";
+        post(port, "/loki/api/v1/push", "application/json", line.getBytes(UTF_8));
         for (String query : QUERIES) {
             finish(open(port, query));
         }
+    }
+
+    private static void post(int port, String path, String type, byte[] content) throws IOException {
+        HttpURLConnection post = open(port, path);
+        post.setDoOutput(true);
+        post.setRequestProperty("Content-Type", type);
+        try (OutputStream body = post.getOutputStream()) {
+            body.write(content);
+        }
+        finish(post);
     }
 
     private static SpanRecord span(String service, Span.SpanKind kind, long id) {

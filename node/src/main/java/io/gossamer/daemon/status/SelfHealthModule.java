@@ -16,6 +16,7 @@ import io.gossamer.model.StorageHealth;
 import io.gossamer.network.links.LinksModule;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,11 +32,18 @@ public final class SelfHealthModule implements NodeModule {
     private final ReplicationModule replication;
     private final LinksModule links;
     private final Topic<MeshPicture> evaluations;
+    private final BooleanSupplier expectsQueries;
     private final SickLeader sickLeader;
     private final MappedPages pages = new MappedPages();
 
+    /** @param expectsQueries keeps the class archive in memory, or the first query would read a thousand of its pages from the disk */
     public SelfHealthModule(
-            NodeContext context, ReplicationModule replication, LinksModule links, Topic<MeshPicture> evaluations) {
+            NodeContext context,
+            ReplicationModule replication,
+            LinksModule links,
+            Topic<MeshPicture> evaluations,
+            BooleanSupplier expectsQueries) {
+        this.expectsQueries = expectsQueries;
         this.context = context;
         this.replication = replication;
         this.links = links;
@@ -79,7 +87,7 @@ public final class SelfHealthModule implements NodeModule {
     }
 
     private void evict(ColdArchive archive) {
-        if (archive.evictNext()) {
+        if (!expectsQueries.getAsBoolean() && archive.evictNext()) {
             Scheduler scheduler = context.scheduler();
             scheduler.after(scheduler.files(), EVICTION_PERIOD, "archive eviction", () -> evict(archive));
         }

@@ -15,6 +15,7 @@ import io.gossamer.logs.query.ScanThreads;
 import io.gossamer.promql.api.QueryMessages;
 import io.gossamer.proto.LogQlGrpc;
 import io.gossamer.proto.TraceQueryGrpc;
+import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.telemetry.TelemetryModule;
 import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.telemetry.ingest.SkewedLogs;
@@ -24,6 +25,8 @@ import io.gossamer.telemetry.query.ReadMemory;
 import io.gossamer.telemetry.query.StoreQueries;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -33,23 +36,27 @@ public final class LogQueryModule implements NodeModule {
     private final MembershipModule membership;
     private final TelemetryModule telemetry;
     private final Function<Registry, QueryRoutes> queryRoutes;
+    private final Supplier<StoreQueries> ownStore;
     private final WorkerPool forks;
     private final ScanThreads threads;
     private final LogShard shard;
     private final LogQueries queries;
     private volatile Supplier<List<LogBacklog>> backlogs = List::of;
 
+    /** @param ownStore gives queries that ask no other node */
     public LogQueryModule(
             NodeContext context,
             MembershipModule membership,
             TelemetryModule telemetry,
             StoreQueries store,
+            Supplier<StoreQueries> ownStore,
             Supplier<String> nodeName,
             Function<Registry, QueryRoutes> queryRoutes) {
         this.context = context;
         this.membership = membership;
         this.telemetry = telemetry;
         this.queryRoutes = queryRoutes;
+        this.ownStore = ownStore;
         int share = ScanThreads.shareOf(Runtime.getRuntime().availableProcessors());
         forks = new WorkerPool(Niceness.bulkThreads("gossamer-scan-fork"), Math.max(1, share - 1), context.apiTally());
         threads = new ScanThreads(share, forks, new IdleCores(Path.of("/proc")), context.clock()::monotonicNanos);
@@ -79,6 +86,23 @@ public final class LogQueryModule implements NodeModule {
                 .httpReceiver()
                 .registerLoki(
                         registry.http(), (body, json) -> PushedLogs.withLevelsAndTraces(LokiPush.read(body, json)));
+        warmUpAfterFirstLines(routes);
+    }
+
+    private void warmUpAfterFirstLines(QueryRoutes routes) {
+        AtomicLong lines = new AtomicLong();
+        Consumer<List<LogEntry>> count = stored -> {
+            long before = lines.getAndAdd(stored.size());
+            if (before < LogWarmUp.AFTER_LINES && before + stored.size() >= LogWarmUp.AFTER_LINES) {
+                LogQueries own = new LogQueries(ownStore.get(), context.clock()::wallMillis);
+                telemetry
+                        .warmUps()
+                        .start(new LogWarmUp(
+                                own, routes, context.clock(), stored.get(0).timeNanos())::round);
+            }
+        };
+        telemetry.sentLogs().subscribe(count);
+        telemetry.hostLogs().subscribe(count);
     }
 
     /** Has replies name the unread lines that they may lack. */

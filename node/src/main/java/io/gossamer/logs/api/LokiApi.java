@@ -43,12 +43,7 @@ record LokiApi(LogQueries queries, QueryRoutes pool, Clock clock) {
     void register(HttpRoutes routes, Tally tally) {
         LokiListings listings = new LokiListings(queries);
         add(routes, "query", this::instantQuery);
-        add(
-                routes,
-                "query_range",
-                request -> SearchTranslator.isLogQuery(request.query())
-                        ? lines(request)
-                        : metric(request, request.steps()));
+        add(routes, "query_range", this::rangeQuery);
         add(routes, "labels", listings::labels);
         add(routes, "label/{name}/values", listings::values);
         add(routes, "series", listings::series);
@@ -87,6 +82,10 @@ record LokiApi(LogQueries queries, QueryRoutes pool, Clock clock) {
 
     private static HttpReply error(int status, String text) {
         return new HttpReply(status, "text/plain; charset=utf-8", (text + "\n").getBytes(UTF_8), Map.of());
+    }
+
+    HttpReply rangeQuery(LokiRequest request) {
+        return SearchTranslator.isLogQuery(request.query()) ? lines(request) : metric(request, request.steps());
     }
 
     private HttpReply instantQuery(LokiRequest request) {

@@ -23,6 +23,7 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
@@ -83,14 +84,33 @@ public final class QueryRoutes {
                                     return true;
                                 })));
         registry.http()
-                .add(HttpMethod.GET, JsonApi.PREFIX + "/" + path, Permission.READ, call -> {
-                    Q request =
-                            QueryParameters.read(method.parseRequest(InputStream.nullInputStream()), call.parameters());
-                    return submit(lanes.apply(request), budget -> json(call, handler.apply(request), budget));
-                })
+                .add(
+                        HttpMethod.GET,
+                        JsonApi.PREFIX + "/" + path,
+                        Permission.READ,
+                        call -> serve(method, lanes, call, handler))
                 .onEventLoop()
                 .endsWithClient()
                 .serves(Operation.json(method));
+    }
+
+    private <Q extends Message, A extends Message> CompletableFuture<HttpReply> serve(
+            MethodDescriptor<Q, A> method, Function<Q, ReadMemory.Lane> lanes, HttpCall call, Function<Q, A> handler) {
+        Q request = QueryParameters.read(method.parseRequest(InputStream.nullInputStream()), call.parameters());
+        return submit(lanes.apply(request), budget -> json(call, handler.apply(request), budget));
+    }
+
+    /** Serves a made-up call as the method's JSON route would, and drops the reply. Blocks, and throws {@link CallFailure}. */
+    public <Q extends Message, A extends Message> void rehearse(
+            MethodDescriptor<Q, A> method,
+            ReadMemory.Lane lane,
+            Map<String, String> parameters,
+            Function<Q, A> handler) {
+        try {
+            serve(method, request -> lane, HttpCall.local(parameters), handler).join();
+        } catch (CompletionException failed) {
+            throw CallFailure.of(failed);
+        }
     }
 
     /** A scan ends with its caller. A lookup may start work that others share, so it does not. */

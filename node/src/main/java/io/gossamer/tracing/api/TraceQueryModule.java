@@ -1,5 +1,6 @@
 package io.gossamer.tracing.api;
 
+import com.google.common.base.Suppliers;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -43,19 +44,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Answers queries about traces and application metrics. Its threads start with the first query and end when idle. */
 public final class TraceQueryModule implements NodeModule {
-    /** Ingest loads and compiles its own code first. */
-    private static final Duration WARM_UP_DELAY = Duration.ofSeconds(10);
-
-    private static final Duration WARM_UP_PAUSE = Duration.ofMillis(50);
-
-    private final CountDownLatch closed = new CountDownLatch(1);
     private final LoggedTotals loggedTotals = new LoggedTotals();
     private final NodeContext context;
     private final TelemetryModule telemetry;
@@ -149,6 +144,7 @@ public final class TraceQueryModule implements NodeModule {
     @Override
     public void register(Registry registry) {
         QueryRoutes routes = routes(registry);
+        warmUpAfterFirstSpan(routes);
         routes.add("trace", TraceQueryGrpc.getGetTraceMethod(), queries::getTrace);
         routes.addSpanScan("traces", TraceQueryGrpc.getSearchTracesMethod(), queries::searchTraces);
         routes.add("service-names", TraceQueryGrpc.getServiceNamesMethod(), queries::serviceNames);
@@ -184,32 +180,32 @@ public final class TraceQueryModule implements NodeModule {
                         store, context.clock().wallMillis(), telemetry.limits().retention()));
         rosters.start(coordinators);
         watchCapacities();
+    }
+
+    private void warmUpAfterFirstSpan(QueryRoutes routes) {
         AtomicBoolean warmed = new AtomicBoolean();
         telemetry.spans().subscribe(spans -> {
             if (!spans.groups().isEmpty() && !warmed.getAndSet(true)) {
                 SpanRecord first = spans.groups().get(0).longest();
-                Niceness.threads("gossamer-warm-up")
-                        .newThread(() -> warmUp(first))
-                        .start();
+                Supplier<QueryWarmUp> warmUp = Suppliers.memoize(() -> warmUp(routes, first));
+                telemetry.warmUps().start(() -> warmUp.get().round());
             }
         });
     }
 
-    private void warmUp(SpanRecord span) {
-        QueryWarmUp warmUp = new QueryWarmUp(
+    /** Its lookups take the lane of scans, so that they hold up no real lookup. */
+    private QueryWarmUp warmUp(QueryRoutes routes, SpanRecord span) {
+        return new QueryWarmUp(
                 queries,
-                shard,
+                shard.name(),
                 span,
+                (id, handler) -> routes.rehearse(
+                        TraceQueryGrpc.getGetTraceMethod(),
+                        ReadMemory.Lane.SPAN_SCAN,
+                        Map.of("trace_id", id.toString()),
+                        handler),
                 reply -> MeshJson.write(reply, OutputStream.nullOutputStream()),
                 context.clock()::monotonicNanos);
-        try {
-            Duration pause = WARM_UP_DELAY;
-            while (!closed.await(pause.toMillis(), TimeUnit.MILLISECONDS) && warmUp.round()) {
-                pause = WARM_UP_PAUSE;
-            }
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** The timer starts with the first span. */
@@ -272,7 +268,6 @@ public final class TraceQueryModule implements NodeModule {
 
     @Override
     public void close() {
-        closed.countDown();
         coordinators.close();
         readers.close();
         largeReader.close();

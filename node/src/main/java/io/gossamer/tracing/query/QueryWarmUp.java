@@ -4,25 +4,21 @@ import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
+import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.GetTraceRequest;
 import io.gossamer.proto.SearchTracesReply;
 import io.gossamer.proto.SearchTracesRequest;
 import io.gossamer.proto.ServiceStatsRequest;
-import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.SpanRecord;
-import io.gossamer.telemetry.query.Shards;
+import io.gossamer.storage.trace.TraceId;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +28,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class QueryWarmUp {
     static final int ROUNDS_MAX = 130;
+
+    /** The launcher has a method compiled after 600 calls, which the JVM notices at the 640th. */
+    static final int LOOKUPS_PER_ROUND = 5;
 
     /** Of all rounds together. A busy node, or one with huge traces, stops sooner. */
     static final Duration TIME_MAX = Duration.ofSeconds(10);
@@ -45,38 +44,30 @@ public final class QueryWarmUp {
     private static final int TERMS_MAX = 20;
     private static final Pattern PLAIN_TERM = Pattern.compile("[\\w.]{1,100}=[\\w./:-]{1,200}");
 
-    private record OwnShard(LocalShard shard) implements Shards {
-        @Override
-        public Set<String> nodes() {
-            return Set.of(shard.name());
-        }
-
-        @Override
-        public Replies ask(Set<String> nodes, ShardRequest request) {
-            return ask(nodes, request, null);
-        }
-
-        @Override
-        public Replies ask(
-                Set<String> nodes, ShardRequest request, @Nullable BiConsumer<String, List<SpanRecord>> direct) {
-            return new Replies(
-                    nodes.contains(shard.name()) ? Map.of(shard.name(), shard.read(request, direct)) : Map.of(),
-                    Map.of());
-        }
+    /** Serves a lookup as its HTTP route does. */
+    public interface LookupRoute {
+        void serve(TraceId id, Function<GetTraceRequest, GetTraceReply> handler);
     }
 
     private final TraceQueries queries;
     private final SpanRecord span;
+    private final LookupRoute route;
     private final Consumer<Message> replies;
     private final LongSupplier nanoTime;
     private final Deque<String> terms = new ArrayDeque<>();
     private int rounds;
     private long spentNanos;
 
-    /** Prepares queries for a span that the shard has stored. */
+    /** Prepares queries for a span that a node has stored. */
     public QueryWarmUp(
-            TraceQueries queries, LocalShard shard, SpanRecord span, Consumer<Message> replies, LongSupplier nanoTime) {
-        this.queries = queries.over(new OwnShard(shard));
+            TraceQueries queries,
+            String node,
+            SpanRecord span,
+            LookupRoute route,
+            Consumer<Message> replies,
+            LongSupplier nanoTime) {
+        this.queries = queries.onlyOn(() -> node);
+        this.route = route;
         this.span = span;
         this.replies = replies;
         this.nanoTime = nanoTime;
@@ -91,9 +82,9 @@ public final class QueryWarmUp {
     public boolean round() {
         long start = nanoTime.getAsLong();
         try {
-            replies.accept(queries.getTrace(GetTraceRequest.newBuilder()
-                    .setTraceId(span.traceId().toString())
-                    .build()));
+            for (int i = 0; i < LOOKUPS_PER_ROUND; i++) {
+                route.serve(span.traceId(), queries::getTrace);
+            }
             replies.accept(search());
             if (rounds % ROUNDS_PER_STATISTICS == 0) {
                 replies.accept(statistics());

@@ -42,6 +42,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -69,9 +70,9 @@ public final class TraceQueries implements StoreQueries {
         this.nanoTime = nanoTime;
     }
 
-    /** The same queries over other shards, within the same limits. */
-    TraceQueries over(Shards others) {
-        TraceQueries queries = new TraceQueries(others, wallMillis, nanoTime, memory);
+    /** The same queries on one node alone, within the same limits. */
+    public TraceQueries onlyOn(Supplier<String> node) {
+        TraceQueries queries = new TraceQueries(new OneShard(shards, node), wallMillis, nanoTime, memory);
         queries.logSearch = logSearch;
         return queries;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.gossamer.proto.GetTraceReply;
+import io.gossamer.proto.GetTraceRequest;
 import io.gossamer.proto.SearchTracesReply;
 import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.storage.trace.SpanRecord;
@@ -11,7 +12,6 @@ import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,10 +38,10 @@ final class QueryWarmUpTest {
     void everyRehearsalFindsTheSpanWithoutAskingTheMesh() throws Exception {
         assertThat(rounds(stored(span), 0)).isEqualTo(QueryWarmUp.ROUNDS_MAX);
 
-        assertThat(replies(GetTraceReply.class)).isNotEmpty().allMatch(reply -> reply.getSpansCount() == 1);
+        assertThat(replies(GetTraceReply.class)).hasSizeGreaterThan(640).allMatch(reply -> reply.getSpansCount() == 1);
         assertThat(replies(SearchTracesReply.class)).isNotEmpty().allMatch(reply -> reply.getTracesCount() == 1);
         assertThat(replies(ServiceStatsReply.class)).isNotEmpty().allMatch(reply -> reply.getServicesCount() == 1);
-        assertThat(mesh.fetchedIds + mesh.scans).isZero();
+        assertThat(mesh.asked).containsExactly("n1");
     }
 
     @Test
@@ -89,10 +89,15 @@ final class QueryWarmUpTest {
     }
 
     private int rounds(SpanRecord record, long nanosPerRound) {
-        LocalShard shard = new LocalShard(() -> Optional.of(mesh.stores.get("n1")), minute -> List.of(), () -> "n1");
         AtomicLong now = new AtomicLong();
-        QueryWarmUp warmUp =
-                new QueryWarmUp(mesh.queries, shard, record, replies::add, () -> now.addAndGet(nanosPerRound));
+        QueryWarmUp warmUp = new QueryWarmUp(
+                mesh.queries,
+                "n1",
+                record,
+                (id, handler) -> replies.add(handler.apply(
+                        GetTraceRequest.newBuilder().setTraceId(id.toString()).build())),
+                replies::add,
+                () -> now.addAndGet(nanosPerRound));
         int rounds = 1;
         while (warmUp.round()) {
             rounds++;

@@ -53,8 +53,9 @@ public final class TestMesh implements Shards, AutoCloseable {
             () -> idleCores.nextBoolean() ? 1 : -1,
             () -> periods.incrementAndGet() * ScanThreads.PERIOD.toNanos());
 
-    final TraceQueries queries = new TraceQueries(this, () -> NOW_MILLIS, () -> 0);
+    public final TraceQueries queries = new TraceQueries(this, () -> NOW_MILLIS, () -> 0);
     public final LogQueries logs = new LogQueries(queries, () -> NOW_MILLIS);
+    public final Set<String> asked = new HashSet<>();
     int scans;
     int fetchedIds;
 
@@ -101,6 +102,7 @@ public final class TestMesh implements Shards, AutoCloseable {
 
     @Override
     public Replies ask(Set<String> nodes, ShardRequest request, BiConsumer<String, List<SpanRecord>> direct) {
+        asked.addAll(nodes);
         scans += request.hasScan() ? 1 : 0;
         fetchedIds += request.getFetch().getTraceIdsCount();
         Replies replies = new Replies(new HashMap<>(), new HashMap<>());

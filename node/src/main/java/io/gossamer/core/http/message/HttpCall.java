@@ -11,6 +11,7 @@ import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.ssl.SslHandler;
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -51,6 +52,19 @@ public record HttpCall(
                 Optional.empty());
         return new HttpCall(
                 request.method(), target.path(), target.parameters(), Map.of(), caller, Unpooled.EMPTY_BUFFER);
+    }
+
+    /** A GET that this process makes up for itself. Like a browser, it accepts gzip. */
+    public static HttpCall local(Map<String, String> parameters) {
+        Map<String, List<String>> lists = new LinkedHashMap<>();
+        parameters.forEach((name, value) -> lists.put(name, List.of(value)));
+        Caller caller = new Caller(
+                null,
+                null,
+                name -> name.equals("accept-encoding") ? Optional.of("gzip") : Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        return new HttpCall(HttpMethod.GET, "/", lists, Map.of(), caller, Unpooled.EMPTY_BUFFER);
     }
 
     public HttpCall routed(Map<String, String> values, Caller authorized) {
