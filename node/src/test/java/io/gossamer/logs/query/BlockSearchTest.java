@@ -41,7 +41,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class BlockSearchTest {
     private static final int BLOCK_LINES = 4_096;
-    private static final int LINES = 5 * BLOCK_LINES + 300;
+
+    /** A scan reads its first eight blocks through the cache, and the others into a buffer that it reuses. */
+    private static final int BLOCKS = 11;
+
+    private static final int LINES = BLOCKS * BLOCK_LINES + 300;
     private static final long START = TestMesh.NOW_MILLIS - 1_200_000;
 
     /** Stored lines are separated by bytes that read as an asterisk, a line break and their lengths. */
@@ -74,7 +78,8 @@ class BlockSearchTest {
 
     private LogEntry next() {
         int stream = random.nextInt(SCOPES.size());
-        String text = text(4) + "|" + text(2) + "|" + text(random.nextInt(20) == 0 ? 100 : 4);
+        String text = text(4) + "|" + text(2) + "|"
+                + text(random.nextInt(20) == 0 ? 20 + 30 * (lines.size() / BLOCK_LINES % 10) : 4);
         LogRecord.Builder log = LogRecord.newBuilder().setSeverityNumberValue(pick(List.of(0, 9, 17)));
         if (random.nextInt(3) == 0) {
             log.setSeverityText("status ").addAttributes(Attributes.of("note", text(3)));
@@ -90,7 +95,7 @@ class BlockSearchTest {
                 log.setFlags(random.nextInt(2)).setBody(AnyValue.newBuilder().setStringValue(text));
         }
         // No two times are equal, and some lines come late.
-        long millis = START + 50L * lines.size() - (random.nextInt(50) == 0 ? 60_001 : 0);
+        long millis = START + 24L * lines.size() - (random.nextInt(50) == 0 ? 60_001 : 0);
         lines.add(new Line("s" + stream, millis, text));
         return new LogEntry(
                 new Origin(
@@ -109,7 +114,7 @@ class BlockSearchTest {
             while (lines.size() < LINES) {
                 mesh.stores.get("n1").appendLogs(List.of(next()));
             }
-            int rounds = Integer.getInteger("fuzz.rounds", 200);
+            int rounds = Integer.getInteger("fuzz.rounds", 120);
             int answered = 0;
             AtomicLong periods = new AtomicLong();
             List<ScanThreads> threads = List.of(
@@ -190,7 +195,7 @@ class BlockSearchTest {
     private String edge() {
         int index = random.nextBoolean()
                 ? random.nextInt(LINES)
-                : Math.floorMod(BLOCK_LINES * random.nextInt(6) - random.nextInt(2), LINES);
+                : Math.floorMod(BLOCK_LINES * random.nextInt(BLOCKS + 1) - random.nextInt(2), LINES);
         String text = lines.get(index).text();
         int points = 1 + random.nextInt(text.codePointCount(0, text.length()));
         String start = text.substring(0, text.offsetByCodePoints(0, points));

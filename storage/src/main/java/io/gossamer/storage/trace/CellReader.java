@@ -107,6 +107,10 @@ final class CellReader<S> {
     }
 
     private void divide(S stream, RowGroup group, Object aspect, long nanos) throws IOException {
+        if (aspect instanceof Needle needle) {
+            divideByNeedle(stream, group, needle, nanos);
+            return;
+        }
         char[] rows = group.rows();
         DistinctLines lines = null;
         RowPartition parts;
@@ -114,7 +118,7 @@ final class CellReader<S> {
             lines = cursor.columns().encode(rows, projection, codes());
             parts = new RowPartition(rows, codes, FieldColumn.FIRST_VALUE + lines.size());
         } else {
-            parts = aspect instanceof Needle needle ? byNeedle(rows, needle) : byField(group, (String) aspect);
+            parts = byField(group, (String) aspect);
         }
         for (int code = 0; code < parts.codesEnd(); code++) {
             if (parts.size(code) > 0) {
@@ -142,13 +146,34 @@ final class CellReader<S> {
         return codes;
     }
 
-    private RowPartition byNeedle(char[] rows, Needle needle) {
+    /** Most rows lack a needle, and a count never asks which. */
+    private void divideByNeedle(S stream, RowGroup group, Needle needle, long nanos) throws IOException {
         BitSet found = cursor.rowsWith(needle);
-        char[] byRow = codes();
-        for (char row : rows) {
-            byRow[row] = (char) (found.get(row) ? FieldColumn.FIRST_VALUE : FieldColumn.ABSENT);
+        char[] rows = group.rows();
+        char[] with = select(rows, found, true);
+        RowGroup.Agreement agreement = new RowGroup.Agreement(needle, null, group.agreement);
+        if (with.length > 0) {
+            test(stream, new RowGroup(cell, cursor, agreement, with.length, with[0], () -> with), nanos);
         }
-        return new RowPartition(rows, byRow, FieldColumn.FIRST_VALUE + 1);
+        if (with.length < rows.length) {
+            int first = 0;
+            while (found.get(rows[first])) {
+                first++;
+            }
+            Supplier<char[]> without = () -> select(rows, found, false);
+            test(stream, new RowGroup(cell, cursor, agreement, rows.length - with.length, rows[first], without), nanos);
+        }
+    }
+
+    private static char[] select(char[] rows, BitSet set, boolean members) {
+        char[] selected = new char[rows.length];
+        int size = 0;
+        for (char row : rows) {
+            if (set.get(row) == members) {
+                selected[size++] = row;
+            }
+        }
+        return Arrays.copyOf(selected, size);
     }
 
     private RowPartition byField(RowGroup group, String label) throws IOException {

@@ -11,6 +11,7 @@ import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.storage.trace.internal.Needle;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -47,10 +48,11 @@ final class LogColumns {
     /** The rows whose body is absent or empty, so that their fields are their line. */
     private final BitSet bodiless = new BitSet();
 
-    LogColumns(Segment.Source source, int rows) throws IOException {
+    /** @param details the source's {@link Part#DETAILS} */
+    LogColumns(Segment.Source source, ByteBuffer details, int rows) throws IOException {
         this.source = source;
         this.rows = rows;
-        ByteSource in = new ByteSource(source.load(Part.DETAILS));
+        ByteSource in = new ByteSource(details);
         bytes = in.array();
         starts = new int[rows];
         ends = new int[rows];

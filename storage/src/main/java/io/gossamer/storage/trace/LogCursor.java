@@ -10,6 +10,7 @@ import io.gossamer.storage.trace.internal.LogCells;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.storage.trace.internal.Needle;
+import io.gossamer.storage.trace.internal.ScanBuffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class LogCursor implements LogRow {
 
     private final SegmentRef ref;
     private final long firstPosition;
+    private final ScanBuffer buffer;
     private final Map<Needle, BitSet> candidates = new HashMap<>();
     private final List<Origin> origins = new ArrayList<>();
     private final Map<String, Optional<IntFunction<String>>> common = new HashMap<>();
@@ -54,7 +56,8 @@ final class LogCursor implements LogRow {
     private @Nullable String line;
     private @Nullable List<FieldColumn> rowFields;
 
-    LogCursor(SegmentRef snapshot, @Nullable LogCells summary, long firstPosition) {
+    LogCursor(SegmentRef snapshot, @Nullable LogCells summary, long firstPosition, ScanBuffer buffer) {
+        this.buffer = buffer;
         ref = snapshot;
         this.summary = summary;
         this.firstPosition = firstPosition;
@@ -199,7 +202,10 @@ final class LogCursor implements LogRow {
     LogColumns columns() {
         try {
             if (columns == null) {
-                columns = new LogColumns(ref.source(), ref.info().rows());
+                columns = new LogColumns(
+                        ref.source(),
+                        ref.source().load(Part.DETAILS, buffer),
+                        ref.info().rows());
             }
             return columns;
         } catch (IOException e) {

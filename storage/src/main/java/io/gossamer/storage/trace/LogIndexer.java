@@ -30,7 +30,7 @@ final class LogIndexer {
 
     LogIndexer(Segment.Source source, int rows) throws IOException {
         this.source = source;
-        columns = new LogColumns(source, rows);
+        columns = new LogColumns(source, source.load(Part.DETAILS), rows);
         fields = source.fields().all();
         messages = fields.stream()
                 .filter(field -> field.key.equals(FollowedLines.LINE))

@@ -5,6 +5,7 @@ import io.gossamer.storage.trace.internal.LogScan;
 import io.gossamer.storage.trace.internal.LogSelection;
 import io.gossamer.storage.trace.internal.Needle;
 import io.gossamer.storage.trace.internal.ParallelScan;
+import io.gossamer.storage.trace.internal.ScanBuffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -30,6 +31,7 @@ final class LogScanner<S> implements ParallelScan.Reader<LogScanner.Block> {
     private final List<LogSelection> hiddenLogs;
     private final long startPosition;
     private final boolean hasWords;
+    private final ScanBuffer buffer = new ScanBuffer();
 
     private final Map<Long, Optional<S>> selectedByHash = new HashMap<>();
     private int originBytes;
@@ -135,7 +137,7 @@ final class LogScanner<S> implements ParallelScan.Reader<LogScanner.Block> {
         scan.checkDeadline();
         ByteBuffer summary = ref.source().load(Part.CELLS);
         LogCells cells = summary.hasRemaining() ? new LogCells(summary) : null;
-        LogCursor cursor = new LogCursor(ref, cells, firstPosition);
+        LogCursor cursor = new LogCursor(ref, cells, firstPosition, buffer);
         BitSet hidden = new BitSet();
         for (Finder finder : finders) {
             hidden.or(finder.rowsIn(ref));

@@ -1,5 +1,6 @@
 package io.gossamer.storage.trace;
 
+import io.gossamer.storage.trace.internal.ScanBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -38,6 +39,14 @@ final class SealedSegment implements Segment.Source {
                 throw new SegmentRef.ExpiredException();
             }
             return value == null ? ByteBuffer.allocate(0) : ByteBuffer.wrap(value);
+        }
+
+        @Override
+        public ByteBuffer load(int part, ScanBuffer buffer) throws IOException {
+            ByteBuffer stored = buffer.takesNext()
+                    ? table.database().getUncached(table.family(), Part.key(id, part), buffer)
+                    : null;
+            return stored == null || retired != null ? load(part) : stored;
         }
 
         private byte @Nullable [] read(int part) throws IOException {

@@ -2,6 +2,7 @@ package io.gossamer.storage.trace;
 
 import com.google.protobuf.ByteString;
 import io.gossamer.storage.trace.internal.FieldColumns;
+import io.gossamer.storage.trace.internal.ScanBuffer;
 import io.gossamer.wire.internal.ByteSink;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.trace.v1.Span;
@@ -25,6 +26,11 @@ final class Segment implements StoredSpan {
     /** Loads a {@link Part}. The buffer may be shared, so it must not be moved. */
     interface Source {
         ByteBuffer load(int part) throws IOException;
+
+        /** As {@link #load}, but the result is valid only until the scan's buffer is used again. */
+        default ByteBuffer load(int part, ScanBuffer buffer) throws IOException {
+            return load(part);
+        }
 
         /** A source whose parts belong together, even if a deletion replaces the segment meanwhile. */
         default Source snapshot() {

@@ -2,7 +2,9 @@ package io.gossamer.storage.trace;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossamer.storage.trace.internal.ScanBuffer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -25,6 +27,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
+import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -69,6 +72,7 @@ final class TraceDatabase implements AutoCloseable {
     private final RocksDB db;
     private final Path directory;
     private final WriteOptions writeOptions;
+    private final ReadOptions uncached;
     private final AtomicLong writtenBytes = new AtomicLong();
     private volatile long syncedBytes;
     private volatile @Nullable RocksDBException failure;
@@ -78,6 +82,7 @@ final class TraceDatabase implements AutoCloseable {
         this.directory = directory;
         walBytes = Math.min(16L << 20, diskBytes / 32);
         writeOptions = own(new WriteOptions());
+        uncached = own(new ReadOptions().setFillCache(false));
         DBOptions options = own(new DBOptions()
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
@@ -177,6 +182,22 @@ final class TraceDatabase implements AutoCloseable {
     byte @Nullable [] get(ColumnFamilyHandle family, byte[] key) throws IOException {
         try {
             return db.get(family, key);
+        } catch (RocksDBException e) {
+            throw failed(e);
+        }
+    }
+
+    /** Reads a value into a buffer, without evicting from the cache what lookups need. Null if there is none. */
+    @Nullable
+    ByteBuffer getUncached(ColumnFamilyHandle family, byte[] key, ScanBuffer buffer) throws IOException {
+        try {
+            byte[] bytes;
+            int length = 0;
+            do {
+                bytes = buffer.atLeast(length);
+                length = db.get(family, uncached, key, bytes);
+            } while (length > bytes.length);
+            return length == RocksDB.NOT_FOUND ? null : ByteBuffer.wrap(bytes, 0, length);
         } catch (RocksDBException e) {
             throw failed(e);
         }

@@ -8,7 +8,7 @@ import java.util.Arrays;
 
 /**
  * A text to find in UTF-8. A search tests two of its bytes at eight positions at a time, and compares the rest only where both fit. After
- * a false candidate it tests the byte that differed, so it soon settles on a pair that is rare in the searched text. Immutable.
+ * a false candidate it tests the byte that differed, so it soon settles on a pair that is rare in the searched text. Thread-safe.
  */
 public final class Literal {
     private static final long ONES = 0x0101010101010101L;
@@ -23,9 +23,14 @@ public final class Literal {
     private final byte[] text;
     private final int ignoredBits;
 
+    // The two bytes to test. Any two give the right result, so threads need not agree on them.
+    private int one;
+    private int other;
+
     private Literal(byte[] text, int ignoredBits) {
         this.text = text;
         this.ignoredBits = ignoredBits;
+        other = Math.max(0, text.length - 1);
         for (int i = 0; i < text.length; i++) {
             text[i] = (byte) (text[i] | ignoredBits);
         }
@@ -67,8 +72,6 @@ public final class Literal {
         if (text.length == 0) {
             return from <= to ? from : -1;
         }
-        int one = 0;
-        int other = text.length - 1;
         for (int at = from; ; at++) {
             at = nextCandidate(bytes, at, lastStart, one, other);
             if (at > lastStart) {
