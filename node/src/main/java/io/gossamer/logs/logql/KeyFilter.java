@@ -58,6 +58,21 @@ final class KeyFilter {
         return false;
     }
 
+    /** A bit for each name. If there are too many, it has one that {@link #bitOf} never gives. */
+    long allBits() {
+        return names == null || names.length >= Long.SIZE ? -1 : (1L << names.length) - 1;
+    }
+
+    /** The bit of the name that an ASCII key certainly has, or zero. */
+    long bitOf(byte[] bytes, int from, int to) {
+        for (int i = 0; names != null && i < Math.min(names.length, Long.SIZE - 1); i++) {
+            if (names[i].length == to - from && endsWith(names[i], bytes, from, to)) {
+                return 1L << i;
+            }
+        }
+        return 0;
+    }
+
     private static boolean endsWith(byte[] name, byte[] bytes, int from, int to) {
         for (int at = from; at < to; at++) {
             if (IN_NAME[bytes[at]] != name[name.length - to + at]) {

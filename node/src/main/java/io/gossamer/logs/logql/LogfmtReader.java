@@ -7,8 +7,9 @@ import io.gossamer.storage.trace.internal.LineValues;
  * Finds the wanted pairs of a line in logfmt.
  *
  * @param strict whether a malformed pair ends the line, and is not skipped
+ * @param endsEarly whether the rest of the line can be skipped once each name has a value, because the first value counts
  */
-record LogfmtReader(KeyFilter keys, boolean strict) implements LineProjection {
+record LogfmtReader(KeyFilter keys, boolean strict, boolean endsEarly) implements LineProjection {
     /** A tag: a key, whose value comes next, with its quotes. */
     static final int KEY = 0;
 
@@ -19,7 +20,8 @@ record LogfmtReader(KeyFilter keys, boolean strict) implements LineProjection {
 
     @Override
     public void project(byte[] bytes, int from, int to, LineValues values) {
-        for (int at = from; at < to; at++) {
+        long missing = endsEarly ? keys.allBits() : -1;
+        for (int at = from; at < to && missing != 0; at++) {
             int start = at;
             int asciiEnd = ByteRuns.bareEnd(bytes, start, to);
             int keyEnd = bareEnd(bytes, asciiEnd, to);
@@ -34,8 +36,15 @@ record LogfmtReader(KeyFilter keys, boolean strict) implements LineProjection {
             } else if (hasValue && (asciiEnd < keyEnd || keys.mayWant(bytes, start, keyEnd, 0))) {
                 values.add(KEY, start, keyEnd);
                 values.add(VALUE, keyEnd + 1, at);
+                if (asciiEnd == keyEnd && !isEmpty(bytes, keyEnd + 1, at)) {
+                    missing &= ~keys.bitOf(bytes, start, keyEnd);
+                }
             }
         }
+    }
+
+    private static boolean isEmpty(byte[] bytes, int from, int to) {
+        return to == from || (to == from + 2 && bytes[from] == '"');
     }
 
     /** Goes on from where {@link ByteRuns#bareEnd} has stopped, if that was only for a byte that is not ASCII. */

@@ -4,7 +4,9 @@ import io.gossamer.storage.trace.internal.LineProjection;
 import io.gossamer.storage.trace.internal.LineValues;
 import io.gossamer.storage.trace.internal.LogText;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The parser {@code logfmt}. */
 final class LogfmtStage extends ParserStage {
@@ -40,14 +42,16 @@ final class LogfmtStage extends ParserStage {
 
     @Override
     LineProjection projectionFor(WantedLabels wanted) {
-        return new LogfmtReader(
-                keys.isEmpty()
-                        ? wanted.keys()
-                        : KeyFilter.of(keys.entrySet().stream()
-                                .filter(each -> wanted.contains(each.getKey()))
-                                .map(each -> LogText.labelName(each.getValue()))
-                                .toList()),
-                strict);
+        if (keys.isEmpty()) {
+            return new LogfmtReader(wanted.keys(), strict, !strict);
+        }
+        List<String> written = keys.entrySet().stream()
+                .filter(each -> wanted.contains(each.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+        List<String> names = written.stream().map(LogText::labelName).toList();
+        // The key a_b has the name of a.b, but is not that key.
+        return new LogfmtReader(KeyFilter.of(Set.copyOf(names)), strict, !strict && names.equals(written));
     }
 
     private void extract(LogLine line, String key, String value) {

@@ -262,6 +262,13 @@ class ParsersTest {
     }
 
     @Test
+    void logfmtReadsOnUntilEveryKeyHasAValue() {
+        compare("logfmt", "a= a=\"\" b=1 a=2 a=3", Map.of("a", "2", "b", "1"));
+        compare("logfmt v=`a.b`", "a_b=1 a.b=2", Map.of("v", "2"));
+        compare("logfmt v=`a`, w=`a`, b", "a=1 a=2 b=3", Map.of("v", "1", "w", "1", "b", "3"));
+    }
+
+    @Test
     void strictLogfmtCountsCharactersAndNotBytes() {
         assertThat(run("logfmt --strict", "é=失 a==b", WantedLabels.ALL).get(LogLine.ERROR_DETAILS))
                 .isEqualTo("malformed pair at character 5");
