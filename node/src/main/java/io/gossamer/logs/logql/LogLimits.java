@@ -13,6 +13,9 @@ public final class LogLimits {
     /** Parentheses and JSON objects are read by recursion. */
     static final int DEPTH_MAX = 32;
 
+    /** Of a key in JSON. The name of a nested field repeats the keys above it. */
+    static final int KEY_CHARS_MAX = 1_024;
+
     /** Each range aggregation is a scan of its own. */
     static final int AGGREGATIONS_MAX = 16;
 
@@ -21,6 +24,9 @@ public final class LogLimits {
 
     /** The estimated heap of one range aggregation on one node. A few run at a time. */
     static final long TALLY_BYTES_MAX = 32L << 20;
+
+    /** A scan's other threads stop once one of them holds this much of its result, because each has a copy of its own. */
+    public static final long FORK_BYTES_MAX = 2L << 20;
 
     /** The values that the operators above the range aggregations may hold, which also bounds the reply. */
     static final long SAMPLES_MAX = 2_000_000;

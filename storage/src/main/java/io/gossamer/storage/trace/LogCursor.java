@@ -4,10 +4,13 @@ import com.google.protobuf.ByteString;
 import io.gossamer.storage.trace.internal.FieldColumn;
 import io.gossamer.storage.trace.internal.FieldColumns;
 import io.gossamer.storage.trace.internal.FollowedLines;
+import io.gossamer.storage.trace.internal.LineProjection;
+import io.gossamer.storage.trace.internal.LineValues;
 import io.gossamer.storage.trace.internal.LogCells;
 import io.gossamer.storage.trace.internal.LogRow;
 import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.storage.trace.internal.Needle;
+import io.gossamer.storage.trace.internal.ScanBuffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -27,6 +30,7 @@ final class LogCursor implements LogRow {
 
     private final SegmentRef ref;
     private final long firstPosition;
+    private final ScanBuffer buffer;
     private final Map<Needle, BitSet> candidates = new HashMap<>();
     private final List<Origin> origins = new ArrayList<>();
     private final Map<String, Optional<IntFunction<String>>> common = new HashMap<>();
@@ -52,7 +56,8 @@ final class LogCursor implements LogRow {
     private @Nullable String line;
     private @Nullable List<FieldColumn> rowFields;
 
-    LogCursor(SegmentRef snapshot, @Nullable LogCells summary, long firstPosition) {
+    LogCursor(SegmentRef snapshot, @Nullable LogCells summary, long firstPosition, ScanBuffer buffer) {
+        this.buffer = buffer;
         ref = snapshot;
         this.summary = summary;
         this.firstPosition = firstPosition;
@@ -194,10 +199,13 @@ final class LogCursor implements LogRow {
         return body.isEmpty() ? LogText.line(entry().log()) : body;
     }
 
-    private LogColumns columns() {
+    LogColumns columns() {
         try {
             if (columns == null) {
-                columns = new LogColumns(ref.source(), ref.info().rows());
+                columns = new LogColumns(
+                        ref.source(),
+                        ref.source().load(Part.DETAILS, buffer),
+                        ref.info().rows());
             }
             return columns;
         } catch (IOException e) {
@@ -209,16 +217,26 @@ final class LogCursor implements LogRow {
         try {
             BitSet rows = candidates.get(needle);
             if (rows == null) {
-                rows = columns().find(needle);
-                for (FieldColumn column : fields.all()) {
-                    column.find(needle, rows);
-                }
+                rows = needle.isInLine() ? findInLines(needle) : findAnywhere(needle);
                 candidates.put(needle, rows);
             }
             return rows;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private BitSet findInLines(Needle needle) throws IOException {
+        return columns()
+                .find(needle, columns().hasAttributes() && origins().stream().anyMatch(FollowedLines::lackLines));
+    }
+
+    private BitSet findAnywhere(Needle needle) throws IOException {
+        BitSet rows = columns().find(needle, true);
+        for (FieldColumn column : fields.all()) {
+            column.find(needle, rows);
+        }
+        return rows;
     }
 
     @Override
@@ -269,12 +287,17 @@ final class LogCursor implements LogRow {
     }
 
     @Override
-    public boolean isPlain() {
+    public LineValues project(LineProjection projection) {
         try {
-            return columns().isPlain(row);
+            return columns().project(row, projection);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public boolean isPlain() {
+        return columns().isPlain(row);
     }
 
     @Override

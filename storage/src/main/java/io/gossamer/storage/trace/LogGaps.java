@@ -3,6 +3,7 @@ package io.gossamer.storage.trace;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossamer.storage.trace.internal.LogGap;
+import io.gossamer.storage.trace.internal.ScanBuffer;
 import io.gossamer.wire.internal.ByteSink;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,7 +59,7 @@ final class LogGaps {
             if (ref.info().logs > 0) {
                 SegmentRef snapshot = ref.snapshot();
                 snapshot.read(rows -> {
-                    List<Origin> origins = new LogCursor(snapshot, null, 0).origins();
+                    List<Origin> origins = new LogCursor(snapshot, null, 0, new ScanBuffer()).origins();
                     timesByOrigin(rows, ref.info().receivedMillis).forEach((index, times) -> {
                         if (services.test(origins.get(index).service())) {
                             changed.add(extend(origins.get(index), cause, times));

@@ -22,6 +22,11 @@ public interface LogRow {
     /** The line as it was written, or else the {@link #message}. */
     String line();
 
+    /** What a projection takes from the {@link #line}. The result must not be changed. */
+    default LineValues project(LineProjection projection) {
+        return LineValues.of(line(), projection);
+    }
+
     /** As {@link LogText#line}. */
     default String message() {
         return line();
@@ -57,7 +62,7 @@ public interface LogRow {
 
     boolean fieldIsString(int field);
 
-    /** False only if neither the line, nor the event name, nor an attribute's value contains the needle. */
+    /** False only if the line lacks the needle. Unless that {@link Needle#isInLine}, the event name and all attributes' values lack it too. */
     boolean mayContain(Needle needle);
 
     LogEntry entry();
