@@ -118,17 +118,18 @@ final class IncidentPlan {
 
     /** The analysis has usually ended before a target fires. A flood is in no hurry. */
     private boolean wasExamined(AlertRecord sign) {
-        return findings.examined().contains(sign.getId())
-                || mesh.waitedNanos().applyAsLong(sign.getId())
-                        > (FloodAlerts.isFlood(sign)
-                                ? wait.toNanos()
-                                : Math.min(wait.toNanos(), SymptomGroups.OPENING_NANOS));
+        return FloodAlerts.isFlood(sign)
+                ? groups.hasWaited(sign)
+                : findings.examined().contains(sign.getId())
+                        || mesh.waitedNanos().applyAsLong(sign.getId())
+                                > Math.min(wait.toNanos(), SymptomGroups.OPENING_NANOS);
     }
 
     /** Whether a sign leads its incident, or has waited in vain for one. */
     private boolean standsAlone(AlertRecord sign) {
-        boolean examined =
-                SymptomAlerts.isOfProgram(sign) && findings.examined().contains(sign.getId());
+        boolean examined = SymptomAlerts.isOfProgram(sign)
+                && !FloodAlerts.isFlood(sign)
+                && findings.examined().contains(sign.getId());
         return groups.find(sign).isPresent()
                 || (!groups.assigned.contains(sign.getId()) && (examined || groups.hasWaited(sign)));
     }

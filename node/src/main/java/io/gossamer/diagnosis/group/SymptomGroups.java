@@ -296,7 +296,9 @@ final class SymptomGroups {
                         .filter(lead -> !lead.hasClearSince())
                         .isPresent())
                 || incidents.stream().anyMatch(other -> isConnected(other, cause.service()));
-        return explained.stream().anyMatch(SymptomAlerts::isDue)
+        return explained.stream()
+                        .anyMatch(symptom ->
+                                FloodAlerts.isFlood(symptom) ? hasWaited(symptom) : SymptomAlerts.isDue(symptom))
                 && !explained.stream().allMatch(symptom -> mesh.leadOf(symptom)
                         .filter(lead -> retells(cause, lead) || outlastsEvidence(cause, symptom, lead))
                         .isPresent())
@@ -421,12 +423,16 @@ final class SymptomGroups {
                 >= Math.min(waitNanos, 2 * config.interval().toNanos());
     }
 
-    /** An unsure analysis gets one more interval, because a few more traces often settle it. */
+    /**
+     * An unsure analysis gets one more interval, because a few more traces often settle it. A flood waits in full, because it is often
+     * noticed before the outage that causes it.
+     */
     boolean hasWaited(AlertRecord symptom) {
         long waited = mesh.waitedNanos().applyAsLong(symptom.getId());
         return SymptomAlerts.isDue(symptom)
                 && (waited >= waitNanos
                         || (findings.examined().contains(symptom.getId())
+                                && !FloodAlerts.isFlood(symptom)
                                 && waited >= config.interval().toNanos()));
     }
 }

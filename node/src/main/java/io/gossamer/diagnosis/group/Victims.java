@@ -39,7 +39,10 @@ final class Victims {
         return named
                 ? Optional.of(new Victim(
                         SymptomAlerts.service(symptom).name(),
-                        failures(symptom, incident, mesh).or(() -> counts).map(Phrases::loss).orElse(symptom.getSubject() + " is failing"),
+                        failures(symptom, incident, mesh)
+                                .or(() -> counts)
+                                .map(Phrases::loss)
+                                .orElse(symptom.getSubject() + " is failing"),
                         onset,
                         site || SymptomAlerts.isSign(symptom)))
                 : Optional.empty();
