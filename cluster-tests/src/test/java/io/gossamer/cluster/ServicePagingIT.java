@@ -30,7 +30,10 @@ final class ServicePagingIT {
     void start(@TempDir Path directory) throws Exception {
         Needs.that(Lab.obstacle().isEmpty(), "the lab can run");
         Needs.that(SteppableClock.in(directory).isPresent(), "there is a C compiler");
-        lab = new ServiceLab(ClusterTest.launcher(), 1, Map.of("probe.window", "2s", "probe.period", "100ms", "api.allow_remote_changes", "true"));
+        lab = new ServiceLab(
+                ClusterTest.launcher(),
+                1,
+                Map.of("probe.window", "2s", "probe.period", "100ms", "api.allow_remote_changes", "true"));
         lab.start();
         lab.send("healthy", 40);
     }
