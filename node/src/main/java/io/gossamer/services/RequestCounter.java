@@ -6,6 +6,7 @@ import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.services.requests.LoggedRequest;
+import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.storage.trace.FairCache;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
@@ -165,7 +166,7 @@ public final class RequestCounter {
         long unixMillis = clock.wallMillis();
         ServiceAlertConfig settings = config.get();
         for (LoggedRequest request : requests) {
-            service(request.traced().orElseGet(() -> ServiceId.of(request.service())))
+            service(request.traced().map(ServiceIds::of).orElseGet(() -> ServiceId.of(request.service())))
                     .ifPresentOrElse(
                             service -> {
                                 service.seenUnixMillis = unixMillis;

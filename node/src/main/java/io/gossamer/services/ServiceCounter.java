@@ -6,6 +6,7 @@ import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.services.CountRing.Field;
 import io.gossamer.services.requests.LoggedRequest;
+import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.storage.trace.Peer;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;

@@ -2,6 +2,7 @@ package io.gossamer.services;
 
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.services.requests.LoggedRequest;
+import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.storage.trace.Deployment;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;

@@ -60,7 +60,7 @@ public final class RelatedAlerts {
     }
 
     private static Set<String> reach(String start, Map<String, List<String>> edges) {
-        Set<String> seen = new HashSet<>(Set.of(start));
+        Set<String> seen = new HashSet<>(List.of(start));
         Deque<String> open = new ArrayDeque<>(seen);
         while (!open.isEmpty()) {
             edges.getOrDefault(open.remove(), List.of()).stream()

@@ -8,6 +8,7 @@ import io.gossamer.proto.CauseSuspect;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What the incidents of one evaluation say about the alerts. Each map's key is an alert's {@link #trouble}, because it may not be open yet.
@@ -17,6 +18,7 @@ import java.util.Map;
  * @param diagnoses of the alerts that lead an incident
  * @param severities of those, where the incident's impact decides it
  */
+@NullMarked
 public record CausePlan(
         Duration causeWait,
         Map<String, List<Relation>> relations,

@@ -9,8 +9,10 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.StateMoment;
 import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** Queues notifications for receivers that the leader lacks. The leader still decides what fires, and queues the resolutions. */
+@NullMarked
 public final class DeputyOutbox {
     private DeputyOutbox() {}
 

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.sample;
 
-import io.gossamer.services.SpanOutcome;
+import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Peer;
 import io.gossamer.storage.trace.SpanRecord;

@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import io.gossamer.diagnosis.spans.SampledSpan;
 import io.gossamer.proto.CauseSampleReply;
 import io.gossamer.proto.CauseSampleRequest;
-import io.gossamer.services.SpanOutcome;
+import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;

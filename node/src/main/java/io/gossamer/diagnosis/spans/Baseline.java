@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.spans;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.services.SpanOutcome;
 import io.gossamer.services.SymptomLimits;
+import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.topology.Entity;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.gossamer.services.requests;
 
-import io.gossamer.topology.ServiceId;
+import io.gossamer.storage.trace.Origin;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -24,7 +24,7 @@ public record LoggedRequest(
         String client,
         String upstream,
         Optional<JobEvent> job,
-        Optional<ServiceId> traced) {
+        Optional<Origin> traced) {
     /** The status of a request whose client gave up, as nginx and Traefik log it. */
     public static final int ABANDONED = 499;
 
@@ -55,9 +55,9 @@ public record LoggedRequest(
     }
 
     /** The same request, counted for a traced service. Its duration and route are not comparable with those of the spans. */
-    LoggedRequest lostBefore(ServiceId backEnd) {
+    LoggedRequest lostBefore(Origin backEnd) {
         return new LoggedRequest(
-                backEnd.name(),
+                backEnd.service(),
                 program,
                 route,
                 status,

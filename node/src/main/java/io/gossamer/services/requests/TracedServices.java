@@ -1,10 +1,8 @@
 package io.gossamer.services.requests;
 
-import io.gossamer.services.ServiceIds;
-import io.gossamer.services.SpanOutcome;
+import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.internal.SpanBatch;
-import io.gossamer.topology.ServiceId;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.time.Duration;
 import java.util.Arrays;
@@ -12,10 +10,8 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.NullMarked;
 
 /** The services of this host that send server spans, and which lines of their proxies' logs those spans do not show. For one thread. */
-@NullMarked
 final class TracedServices {
     private static final int SERVICES_MAX = 5_000;
     private static final long TRACED_NANOS = Duration.ofMinutes(10).toNanos();
@@ -81,7 +77,7 @@ final class TracedServices {
     }
 
     /** The service that a site's line counts for, if it tells of a failure that no span does. */
-    Optional<ServiceId> takeProxyFailure(String site, int status, long nowNanos) {
+    Optional<Origin> takeProxyFailure(String site, int status, long nowNanos) {
         Traced service = services.get(site.toLowerCase(Locale.ROOT));
         int index = status - FIRST_STATUS;
         if (service == null || index < 0 || index >= STATUSES) {
@@ -96,6 +92,6 @@ final class TracedServices {
             service.ownFailures[index]--;
             return Optional.empty();
         }
-        return Optional.of(ServiceIds.of(service.shape.origin()));
+        return Optional.of(service.shape.origin());
     }
 }

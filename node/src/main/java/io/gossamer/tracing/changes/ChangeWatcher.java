@@ -3,7 +3,7 @@ package io.gossamer.tracing.changes;
 import io.gossamer.proto.Change;
 import io.gossamer.services.Processes;
 import io.gossamer.services.ServiceIds;
-import io.gossamer.services.SpanOutcome;
+import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.storage.trace.Deployment;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;

@@ -47,7 +47,13 @@ class NotificationsTest {
                 .getQueuedAtBuilder()
                 .setStateNanos(10);
         AlertNotification update = Notifications.of(
-                alert.build(), NotificationRecord.newBuilder().setSequence(3).setTransition("firing").build(), "", "");
+                alert.build(),
+                NotificationRecord.newBuilder()
+                        .setSequence(3)
+                        .setTransition("firing")
+                        .build(),
+                "",
+                "");
         assertThat(update.getSummary()).isEqualTo("Now 99% of requests to blog fail. Redis has stopped.");
         assertThat(update.getLateFailuresList()).containsExactly("99% of requests to blog fail");
     }

@@ -9,7 +9,6 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.time.Clock;
-import io.gossamer.topology.ServiceId;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.resource.v1.Resource;
@@ -104,7 +103,7 @@ class AccessLogsTest {
         assertThat(read("shop.access.log", "/", 500, Duration.ZERO)).isEmpty();
         assertThat(read("shop.access.log", "/", 502, Duration.ZERO))
                 .singleElement()
-                .returns(Optional.of(ServiceId.of("Shop")), LoggedRequest::traced);
+                .returns(Optional.of("Shop"), request -> request.traced().map(Origin::service));
 
         span.addAttributes(Attributes.of("http.response.status_code", 503))
                 .getStatusBuilder()

@@ -1,4 +1,4 @@
-package io.gossamer.services;
+package io.gossamer.services.requests;
 
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.EncodedAttribute;
@@ -58,7 +58,7 @@ public final class SpanOutcome {
         return flat == null ? span.span() : flat.rest();
     }
 
-    static String name(SpanRecord span) {
+    public static String name(SpanRecord span) {
         FlatSpan flat = span.flat();
         return flat == null ? span.span().getName() : flat.name();
     }
