@@ -9,6 +9,7 @@ import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.topology.ServiceId;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,21 @@ final class FloodAlerts {
         direct.forEach((effect, lead) -> floods.stream()
                 .filter(flood -> flood.getCauseId().isEmpty() && isTied(flood, effect, mesh, findings))
                 .forEach(flood -> effects.putIfAbsent(flood, lead)));
+        Map<String, AlertRecord> firstByError = new HashMap<>();
+        for (AlertRecord flood : mesh.oldestFirst(floods::contains)) {
+            if (!effects.containsKey(flood) && Paging.isDue(flood)) {
+                AlertRecord first = firstByError.computeIfAbsent(error(flood), none -> flood);
+                if (!first.equals(flood) && flood.getCauseId().isEmpty()) {
+                    effects.put(flood, first);
+                }
+            }
+        }
         return effects;
+    }
+
+    /** The line that it quotes. Programs that begin to log the same one share a fault. */
+    private static String error(AlertRecord flood) {
+        return flood.getSummary().substring(Math.max(0, flood.getSummary().indexOf('"')));
     }
 
     private static Optional<AlertRecord> outageOf(AlertRecord flood, Mesh mesh, Findings findings) {

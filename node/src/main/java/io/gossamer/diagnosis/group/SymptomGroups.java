@@ -296,13 +296,21 @@ final class SymptomGroups {
                         .filter(lead -> !lead.hasClearSince())
                         .isPresent())
                 || incidents.stream().anyMatch(other -> isConnected(other, cause.service()));
-        return explained.stream()
-                        .anyMatch(symptom ->
-                                FloodAlerts.isFlood(symptom) ? hasWaited(symptom) : SymptomAlerts.isDue(symptom))
+        boolean early = explained.stream().allMatch(symptom -> FloodAlerts.isFlood(symptom) && !hasWaited(symptom));
+        return explained.stream().anyMatch(SymptomAlerts::isDue)
+                && !(early && wasRepaired(cause))
                 && !explained.stream().allMatch(symptom -> mesh.leadOf(symptom)
                         .filter(lead -> retells(cause, lead) || outlastsEvidence(cause, symptom, lead))
                         .isPresent())
                 && (!beside || (findings.isConfirmed(cause) && cause.alarming() && cause.ongoing()));
+    }
+
+    /** Whether the same cause has had an incident, which resolved after this onset. */
+    private boolean wasRepaired(Cause cause) {
+        CauseSuspect found = cause.suspect();
+        return mesh.control().resolved().stream()
+                .anyMatch(alert -> alert.getCause().getIdentity().equals(found.getIdentity())
+                        && alert.getResolvedAt().getWallUnixMillis() > Timestamps.toMillis(found.getOnset()));
     }
 
     /** Sockets and logs do not count requests. What they show of a victim since the same onset is the same trouble under another name. */
