@@ -70,7 +70,7 @@ class OnePageIT {
                     .contains("affects checkout, frontend and payments"));
             String id = sent.get(0).getAlertId();
             assertThat(get("explain-paging?service=checkout").body())
-                    .contains("requests failed in the last", "It is grouped under " + id);
+                    .contains("requests failed in the last", "It is covered by " + id);
             assertThat(get("explain-paging?service=nobody").body()).contains("No node counts requests");
             assertThat(get("explain-paging?service=Checkout").body()).contains("did you mean");
             assertThat(get("root-cause?service=checkout").body()).contains("\"dependency\"", "mysql db1");
