@@ -170,7 +170,7 @@ class TraceFilesTest {
                         .toArray());
         Set<Object> missing = new HashSet<>(
                 zipkin
-                        ? SpanBytesDecoder.JSON_V2.decodeList(Files.readAllBytes(file))
+                        ? SpanBytesDecoder.JSON_V2.decodeList(withoutSignInCodes(file))
                         : spans.stream().map(SpanRecord::span).toList());
         (zipkin
                         ? SpanBytesDecoder.JSON_V2.decodeList(Files.readAllBytes(exported))
@@ -181,5 +181,12 @@ class TraceFilesTest {
         assertThat(missing.stream().findAny())
                 .as("%d spans differ", missing.size())
                 .isEmpty();
+    }
+
+    /** One of the real traces has the code of an OAuth sign-in in a URL, which is masked on import. */
+    private static byte[] withoutSignInCodes(Path file) throws IOException {
+        return Files.readString(file)
+                .replaceAll("\\?code=\\w{16,}", "?code=REDACTED")
+                .getBytes(StandardCharsets.UTF_8);
     }
 }
