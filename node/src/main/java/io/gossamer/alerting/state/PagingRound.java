@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -107,12 +109,13 @@ final class PagingRound implements Paging.Context {
         for (Entry entry : entries.values()) {
             entry.causes().forEach(id -> find(id).ifPresent(cause -> related.link(entry.alert(), cause)));
         }
-        if (entries.values().stream().anyMatch(entry -> !entry.causes().isEmpty())) {
+        Set<String> causes =
+                entries.values().stream().flatMap(entry -> entry.causes().stream()).collect(Collectors.toSet());
+        if (!causes.isEmpty()) {
             incidents.view().resolved().stream()
                     .filter(ended -> !ended.getCauseId().equals(ended.getInhibitedBy())
-                            && entries.containsKey(ended.getCauseId()))
-                    .forEach(ended ->
-                            related.link(ended, entry(ended.getCauseId()).alert()));
+                            && (entries.containsKey(ended.getCauseId()) || causes.contains(ended.getCauseId())))
+                    .forEach(ended -> find(ended.getCauseId()).ifPresent(cause -> related.link(ended, cause)));
         }
         return related;
     }

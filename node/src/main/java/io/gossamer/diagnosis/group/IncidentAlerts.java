@@ -38,6 +38,9 @@ final class IncidentAlerts {
     /** The id of each alert's lead. The keys of these maps are {@link CausePlan#trouble troubles}. */
     final Map<String, String> links = new HashMap<>();
 
+    /** The alerts about the cause of an incident that opens in this evaluation, and can be linked to it only in the next. */
+    final List<AlertRecord> awaitingLead = new ArrayList<>();
+
     final Map<String, CauseSuspect> diagnoses = new HashMap<>();
     final Map<String, String> severities = new HashMap<>();
 
@@ -90,6 +93,7 @@ final class IncidentAlerts {
                 .ifPresent(sign -> sign.getLabelsMap().forEach(labels::putIfAbsent));
         if (open.isEmpty()) {
             incident.opening = CausePlan.trouble(CausePlan.RULE, key);
+            awaitingLead.addAll(related);
         }
         open.flatMap(mesh::leadOf)
                 .filter(earlier -> incident.cause.isPresent())

@@ -58,6 +58,7 @@ final class IncidentPlan {
         });
         List<AlertRecord> open = List.copyOf(mesh.control().open().values());
         open.forEach(this::linkWorkload);
+        alerts.awaitingLead.forEach(alert -> add(alert, ANALYSIS));
         open.stream()
                 .filter(alert -> !alerts.links.containsKey(CausePlan.trouble(alert)))
                 .forEach(alert -> awaited(alert).ifPresent(awaits -> add(alert, awaits)));
