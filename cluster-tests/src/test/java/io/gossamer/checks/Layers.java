@@ -35,16 +35,17 @@ final class Layers {
             tracing: text config core network notify mirror history topology telemetry traceql inventory services
             logs: text config core control mirror history topology promql telemetry traceql inventory services
             workloads: text config core control aggregate detect alerting mirror history topology telemetry inventory
+            calls: text config core control topology inventory
             diagnosis: text config core control aggregate detect notify alerting mirror history topology promql telemetry inventory services
             daemon: text config core control aggregate network notify alerting mirror history promql telemetry traceql inventory services \
-                host metrics tracing logs workloads diagnosis
-            cli: text config core control network notify alerting history promql telemetry inventory logs workloads daemon
+                host metrics tracing logs workloads calls diagnosis
+            cli: text config core control network notify alerting history promql telemetry topology inventory logs workloads calls daemon
             """);
 
     static final List<String> NODE = List.copyOf(MAY_USE.keySet());
 
     /** Only {@link #WIRING} may use these. What two of them share lies below them. */
-    static final List<String> COLLECTORS = names("tracing logs metrics host workloads");
+    static final List<String> COLLECTORS = names("tracing logs metrics host workloads calls");
 
     static final List<String> WIRING = names("daemon cli");
 

@@ -2,6 +2,7 @@ package io.gossamer.daemon;
 
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.alerting.analysis.AnalysisModule;
+import io.gossamer.calls.CallsModule;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.PluginsConfig;
 import io.gossamer.control.security.NodeSecurity;
@@ -63,6 +64,7 @@ import io.gossamer.network.bandwidth.InstrumentModule;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.network.paths.PathsModule;
 import io.gossamer.network.targets.TargetsModule;
+import io.gossamer.proto.CallWindow;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.services.ServiceAlertsModule;
@@ -154,6 +156,7 @@ final class Modules implements AutoCloseable {
         TelemetryModule telemetry = add(new TelemetryModule(
                 context, membership, mirror, registry.metrics().meters()));
         Topic<List<LoggedRequest>> loggedRequests = AccessLogs.follow(telemetry, clock);
+        Topic<CallWindow> callWindows = new Topic<>("call windows");
         MetricsModule metrics = add(new MetricsModule(
                 context,
                 membership,
@@ -216,6 +219,7 @@ final class Modules implements AutoCloseable {
                 context, membership, replication, alerting.detectors(), hostWatch, telemetry, changes.log()));
         WorkloadsModule workloads =
                 add(new WorkloadsModule(context, membership, alerting.detectors(), kubernetes, docker));
+        add(new CallsModule(context, membership, replication, hostWatch, hostWatch.directory(), callWindows));
         add(new JobsModule(context, membership, replication, alerting.detectors(), telemetry::requireSender));
 
         TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));

@@ -1,9 +1,11 @@
 package io.gossamer.inventory;
 
 import io.gossamer.core.events.Topic;
+import io.gossamer.proto.CallReport;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.SocketSample;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -13,6 +15,9 @@ import java.util.function.UnaryOperator;
 /** The programs of this host, for the packages that do not scan them. Thread-safe; never blocks. */
 public interface LocalPrograms {
     CompletableFuture<List<Program>> identities();
+
+    /** Names the programs behind these sockets, and those of this host's containers. */
+    CompletableFuture<LocalCallers> callers(Collection<CallReport.Owner> owners);
 
     void annotateWith(UnaryOperator<HostPrograms> additions);
 

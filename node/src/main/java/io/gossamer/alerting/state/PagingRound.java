@@ -109,8 +109,9 @@ final class PagingRound implements Paging.Context {
         for (Entry entry : entries.values()) {
             entry.causes().forEach(id -> find(id).ifPresent(cause -> related.link(entry.alert(), cause)));
         }
-        Set<String> causes =
-                entries.values().stream().flatMap(entry -> entry.causes().stream()).collect(Collectors.toSet());
+        Set<String> causes = entries.values().stream()
+                .flatMap(entry -> entry.causes().stream())
+                .collect(Collectors.toSet());
         if (!causes.isEmpty()) {
             incidents.view().resolved().stream()
                     .filter(ended -> !ended.getCauseId().equals(ended.getInhibitedBy())

@@ -11,8 +11,10 @@ import io.gossamer.core.os.sockets.UnixSocket;
 import io.gossamer.history.hosts.HostsConfig;
 import io.gossamer.inventory.FailedUnit;
 import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.inventory.LocalCallers;
 import io.gossamer.inventory.Phrases;
 import io.gossamer.inventory.Pods;
+import io.gossamer.proto.CallReport;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.HostPrograms;
@@ -166,7 +168,7 @@ public final class ProgramWatcher implements AutoCloseable {
 
     private String name(Family family) {
         if (family.root().pid == ownPid) {
-            return "gossamer";
+            return LocalCallers.DAEMON;
         }
         String known = KnownPrograms.name(family.command(), family.scope());
         String application = family.root().application;
@@ -538,6 +540,10 @@ public final class ProgramWatcher implements AutoCloseable {
                 .filter(program -> program.getPid() != ownPid)
                 .map(Program.Builder::build)
                 .toList();
+    }
+
+    public LocalCallers callers(Collection<CallReport.Owner> owners) {
+        return new CallerNames(discovery, pods, this::name).of(owners);
     }
 
     private static Family merged(List<Family> families) {

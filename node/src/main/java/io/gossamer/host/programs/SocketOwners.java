@@ -181,7 +181,12 @@ final class SocketOwners {
     }
 
     Optional<Family> ofConnection(TcpSocket connection) {
-        List<Family> possible = holders(connection.cgroup(), connection.uid(), connection.inode());
+        return ofConnection(connection.cgroup(), connection.uid(), connection.inode());
+    }
+
+    /** @param inode 0 for a socket that has been closed */
+    Optional<Family> ofConnection(long cgroup, int uid, long inode) {
+        List<Family> possible = inode == 0 ? candidates(cgroup, uid) : holders(cgroup, uid, inode);
         return only(possible, family -> true).or(() -> mainProcessOfUnit(possible));
     }
 

@@ -29,6 +29,7 @@ import io.gossamer.host.resources.ResourceWatcher;
 import io.gossamer.inventory.FailedUnit;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.inventory.LocalCallers;
 import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.inventory.Phrases;
 import io.gossamer.inventory.Pods;
@@ -37,6 +38,7 @@ import io.gossamer.inventory.ProgramDirectory;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.network.links.LinksModule;
+import io.gossamer.proto.CallReport;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ForgetProgramRequest;
 import io.gossamer.proto.HostCondition;
@@ -54,6 +56,7 @@ import java.net.SocketException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.ZoneId;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -313,10 +316,16 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         return onThread(ProgramWatcher::identities);
     }
 
-    /** Lets a higher layer add to this host's list of programs. */
+    @Override
+    public CompletableFuture<LocalCallers> callers(Collection<CallReport.Owner> owners) {
+        return onThread(programs -> programs.callers(owners));
+    }
+
+    /** Lets a higher layer add to this host's list of programs. Must be called before {@link #start}. */
     @Override
     public void annotateWith(UnaryOperator<HostPrograms> additions) {
-        annotator = additions;
+        UnaryOperator<HostPrograms> earlier = annotator;
+        annotator = listed -> additions.apply(earlier.apply(listed));
     }
 
     public void copyProgramsTo(MirrorModule mirror) {

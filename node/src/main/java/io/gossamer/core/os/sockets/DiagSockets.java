@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,8 @@ public final class DiagSockets implements TcpSocket.Source, AutoCloseable {
     private static final short NLMSG_ERROR = 2;
     private static final short NLMSG_DONE = 3;
     private static final short DUMP_REQUEST = 0x301;
+    private static final short SINGLE_REQUEST = 1;
+    private static final long NO_COOKIE = -1;
     private static final byte AF_INET = 2;
     private static final byte AF_INET6 = 10;
     private static final byte IPPROTO_TCP = 6;
@@ -85,6 +88,34 @@ public final class DiagSockets implements TcpSocket.Source, AutoCloseable {
                 ATTRIBUTES,
                 (chunk, start, length) ->
                         each.accept(parse(chunk, chunk.duplicate().order(ByteOrder.BIG_ENDIAN), start, length)));
+    }
+
+    /** Looks up one connection, which costs the kernel no walk through its tables. It may give the listener at the local end instead. */
+    public Optional<TcpSocket> find(HostAddress local, int localPort, HostAddress remote, int remotePort)
+            throws IOException {
+        if (socket == null) {
+            socket = DiagSocket.open();
+        }
+        byte[] own = local.toInetAddress().getAddress();
+        ByteBuffer request = socket.request()
+                .put(0, new byte[REQUEST_BYTES])
+                .putInt(0, REQUEST_BYTES)
+                .putShort(4, SOCK_DIAG_BY_FAMILY)
+                .putShort(6, SINGLE_REQUEST)
+                .put(HEADER, own.length == 4 ? AF_INET : AF_INET6)
+                .put(HEADER + 1, IPPROTO_TCP)
+                .put(HEADER + 12, own)
+                .put(HEADER + 28, remote.toInetAddress().getAddress())
+                .putLong(HEADER + 48, NO_COOKIE);
+        request.duplicate()
+                .order(ByteOrder.BIG_ENDIAN)
+                .putShort(HEADER + 8, (short) localPort)
+                .putShort(HEADER + 10, (short) remotePort);
+        socket.send(REQUEST_BYTES);
+        ByteBuffer reply = socket.receive();
+        return reply.limit() >= ATTRIBUTES && reply.getShort(4) == SOCK_DIAG_BY_FAMILY
+                ? Optional.of(parse(reply, reply.duplicate().order(ByteOrder.BIG_ENDIAN), 0, reply.limit()))
+                : Optional.empty();
     }
 
     /** Lists nothing if the kernel lacks unix_diag. */

@@ -1,0 +1,143 @@
+package io.gossamer.calls;
+
+import io.gossamer.calls.observer.ReportFiles;
+import io.gossamer.config.GossamerConfig;
+import io.gossamer.control.service.ReplicationModule;
+import io.gossamer.core.events.Topic;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.inventory.LocalPrograms;
+import io.gossamer.inventory.ProgramDirectory;
+import io.gossamer.proto.CallParty;
+import io.gossamer.proto.CallReport;
+import io.gossamer.proto.CallWindow;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the observer's reports, and publishes them with the names of callers and callees. Its thread starts once their directory exists. */
+public final class CallsModule implements NodeModule {
+    private static final Logger LOG = LoggerFactory.getLogger(CallsModule.class);
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration DIRECTORY_PERIOD = Duration.ofSeconds(5);
+    private static final long NAMING_MILLIS_MAX = 1_000;
+
+    private final NodeContext context;
+    private final LocalPrograms host;
+    private final Topic<CallWindow> windows;
+    private final Path directory;
+    private final ReportReader reader;
+    private final LocalParties local;
+    private final RemoteParties remote = new RemoteParties();
+    private final WindowBuilder builder;
+    private final PartyService parties;
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(work -> {
+        Thread named = new Thread(work, "gossamer-calls");
+        named.setDaemon(true);
+        return named;
+    });
+    private volatile boolean reading;
+
+    /** @param windows gets one window every two seconds while the observer runs */
+    public CallsModule(
+            NodeContext context,
+            MembershipModule membership,
+            ReplicationModule replication,
+            LocalPrograms host,
+            ProgramDirectory programs,
+            Topic<CallWindow> windows) {
+        this.context = context;
+        this.host = host;
+        this.windows = windows;
+        directory = context.config().section(CallsConfig.SECTION).directory();
+        reader = new ReportReader(new ReportFiles(directory));
+        local = new LocalParties(context.config().node().name());
+        GossamerConfig.Ports ports = context.config().network().ports();
+        builder = new WindowBuilder(
+                local, remote, Set.copyOf(List.of(ports.gossip(), ports.raft(), ports.grpc(), ports.http())));
+        parties = new PartyService(context.config().node().name(), context.clock(), membership, replication, programs);
+        host.sockets().subscribe(local::addListeners);
+        host.annotateWith(
+                listed -> listed.toBuilder().setObservesCalls(isObserving()).build());
+    }
+
+    /** Whether this host's calls are being measured. */
+    public boolean isObserving() {
+        return reader.isObserving(context.clock().wallMillis());
+    }
+
+    @Override
+    public void register(Registry registry) {
+        parties.register(registry.rpcs());
+        registry.limits()
+                .watch(
+                        "20,000 connections or 2,000 pairs of addresses in the observer of calls",
+                        "were not followed",
+                        "exclude the busiest ports",
+                        () -> reader.last().getUntracked());
+        registry.limits()
+                .watch(
+                        "3 MiB of packets that wait for the observer of calls",
+                        "packets were dropped, and their calls are unknown",
+                        "give the observer more CPU, or lower its budget",
+                        () -> reader.last().getDroppedPackets());
+    }
+
+    @Override
+    public void start() {
+        startReading();
+        context.scheduler().every(DIRECTORY_PERIOD, "calls directory", this::startReading);
+    }
+
+    private void startReading() {
+        if (!reading && Files.isDirectory(directory)) {
+            reading = true;
+            context.scheduler().every(thread, PERIOD, "calls", this::readReports);
+        }
+    }
+
+    private void readReports() {
+        for (CallReport report : reader.read(context.clock().wallMillis())) {
+            local.questionsAbout(report).ifPresent(owners -> await(host.callers(owners))
+                    .ifPresent(found -> local.addCallers(owners, found, report.getAtMillis())));
+            CallWindow window = builder.build(report);
+            List<CallParty> questions = remote.takeQuestions(report.getAtMillis());
+            List<CallParty> answers = questions.isEmpty()
+                    ? List.of()
+                    : await(parties.askLeader(questions)).orElse(List.of());
+            for (int i = 0; i < answers.size() && i < questions.size(); i++) {
+                remote.addAnswer(questions.get(i), answers.get(i), report.getAtMillis());
+            }
+            windows.publish(answers.isEmpty() ? window : builder.build(report));
+        }
+    }
+
+    private static <T> Optional<T> await(CompletableFuture<T> names) {
+        try {
+            return Optional.of(names.get(NAMING_MILLIS_MAX, TimeUnit.MILLISECONDS));
+        } catch (ExecutionException | TimeoutException failed) {
+            LOG.debug("Calls keep the names that were last known", failed);
+        } catch (InterruptedException stopping) {
+            Thread.currentThread().interrupt();
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+    }
+}

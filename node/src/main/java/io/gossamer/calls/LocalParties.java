@@ -1,0 +1,127 @@
+package io.gossamer.calls;
+
+import io.gossamer.inventory.LocalCallers;
+import io.gossamer.proto.CallParty;
+import io.gossamer.proto.CallReport;
+import io.gossamer.proto.SocketSample;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Which of this host's programs is at an address. One that has stopped is remembered, because its callers go on trying. Thread-safe. */
+final class LocalParties {
+    private static final long REMEMBERED_MILLIS = Duration.ofHours(6).toMillis();
+    private static final long REFRESH_MILLIS = 10_000;
+    private static final int ENTRIES_MAX = 4_096;
+    private static final String UNOWNED = "port ";
+
+    private record Listener(String address, int port) {}
+
+    private record Named(String program, long lastMillis) {}
+
+    private final String node;
+    private final Map<Listener, Named> listeners = new LinkedHashMap<>();
+    private final Map<String, Named> containers = new LinkedHashMap<>();
+    private Set<String> hostAddresses = Set.of();
+
+    /** The owners of the latest report, with an empty name if that is unknown. */
+    private Map<CallReport.Owner, String> owners = Map.of();
+
+    private long askedMillis;
+
+    LocalParties(String node) {
+        this.node = node;
+    }
+
+    synchronized void addListeners(SocketSample sample) {
+        for (SocketSample.Instance instance : sample.getInstancesList()) {
+            Named named = new Named(instance.getName(), sample.getAtMillis());
+            instance.getListenersList().stream()
+                    .filter(listener -> listener.getPort() > 0)
+                    .forEach(listener -> listeners.merge(
+                            new Listener(Addresses.canonical(listener.getAddress()), listener.getPort()),
+                            named,
+                            // A server that is ending or starting has no known process for a moment.
+                            (before, now) -> now.program().startsWith(UNOWNED)
+                                    ? new Named(before.program(), now.lastMillis())
+                                    : now));
+        }
+        expire(listeners, sample.getAtMillis());
+    }
+
+    private static void expire(Map<?, Named> table, long nowMillis) {
+        table.values().removeIf(named -> nowMillis - named.lastMillis() > REMEMBERED_MILLIS);
+        table.values().removeIf(named -> table.size() > ENTRIES_MAX && named.lastMillis() < nowMillis);
+    }
+
+    /** The owners in a report that have to be looked up; empty if nothing has. */
+    synchronized Optional<Set<CallReport.Owner>> questionsAbout(CallReport report) {
+        hostAddresses =
+                report.getHostAddressesList().stream().map(Addresses::canonical).collect(Collectors.toSet());
+        Set<CallReport.Owner> present = report.getRowsList().stream()
+                .filter(CallReport.Row::hasOwner)
+                .map(CallReport.Row::getOwner)
+                .collect(Collectors.toSet());
+        boolean due = Math.abs(report.getAtMillis() - askedMillis) >= REFRESH_MILLIS && report.getRowsCount() > 0;
+        Map<CallReport.Owner, String> kept = new HashMap<>(owners);
+        if (due) {
+            askedMillis = report.getAtMillis();
+            kept.keySet().retainAll(present);
+        }
+        owners = kept;
+        // A lasting socket keeps its program, but a user and a control group may get another.
+        present.removeIf(
+                owner -> kept.containsKey(owner) && !(due && (owner.getInode() == 0 || "".equals(kept.get(owner)))));
+        return due || !present.isEmpty() ? Optional.of(present) : Optional.empty();
+    }
+
+    synchronized void addCallers(Collection<CallReport.Owner> asked, LocalCallers found, long nowMillis) {
+        asked.forEach(owner -> owners.put(owner, found.byOwner().getOrDefault(owner, owners.getOrDefault(owner, ""))));
+        found.byAddress()
+                .forEach((address, program) ->
+                        containers.put(Addresses.canonical(address), new Named(program, nowMillis)));
+        expire(containers, nowMillis);
+    }
+
+    private boolean isHosts(String address) {
+        return Addresses.isLoopback(address) || hostAddresses.contains(address);
+    }
+
+    /** Empty unless the client is on this host. */
+    synchronized Optional<CallParty> caller(String address, Optional<CallReport.Owner> owner) {
+        if (isHosts(address)) {
+            return Optional.of(party(owner.map(owners::get).orElse("")));
+        }
+        return Optional.ofNullable(containers.get(address)).map(named -> party(named.program()));
+    }
+
+    /** Empty unless a program of this host listens there, or last did. */
+    synchronized Optional<CallParty> listener(String address, int port) {
+        return (isHosts(address) ? Stream.of(address, "0.0.0.0", "::") : Stream.of(address))
+                .flatMap(bound -> Stream.ofNullable(listeners.get(new Listener(bound, port))))
+                .reduce((one, other) -> other.lastMillis() > one.lastMillis() ? other : one)
+                .or(() -> Optional.ofNullable(containers.get(address)))
+                .map(named -> party(named.program()));
+    }
+
+    /** Empty unless the address is this host's. */
+    synchronized Optional<CallParty> host(String address) {
+        return isHosts(address) ? Optional.of(party("")) : Optional.empty();
+    }
+
+    private CallParty party(String program) {
+        return CallParty.newBuilder()
+                .setKind(program.isEmpty() ? CallParty.Kind.HOST : CallParty.Kind.PROGRAM)
+                .setName(program.isEmpty() ? node : program)
+                .setNode(node)
+                .setProgram(program)
+                .setObserved(true)
+                .build();
+    }
+}

@@ -1,0 +1,99 @@
+package io.gossamer.calls.observer;
+
+import com.sun.jna.Pointer;
+import io.gossamer.calls.wire.WireLimits;
+import io.gossamer.core.os.libc.LibC;
+import io.gossamer.core.os.libc.NativeBlock;
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/** Memory that the kernel fills with blocks of packets, so that reading them takes no system call ({@code TPACKET_V3}). */
+final class PacketRing {
+    /** The kernel passes on a block that is not full after this time. */
+    static final int DELAY_MILLIS = 100;
+
+    private static final int BLOCK_BYTES = 1 << 16;
+    private static final int BLOCKS = 48;
+    private static final int FRAME_BYTES = 1 << 11;
+
+    private static final int PACKET_RX_RING = 5;
+    private static final int PACKET_STATISTICS = 6;
+    private static final int PACKET_VERSION = 10;
+    private static final int TPACKET_V3 = 2;
+    private static final int READ_AND_WRITE = 3;
+    private static final int MAP_SHARED = 1;
+
+    /** Offsets in {@code struct tpacket_block_desc}. */
+    private static final int STATUS = 8;
+
+    private static final int PACKETS = 12;
+    private static final int FIRST_PACKET = 16;
+
+    /** Offsets in {@code struct tpacket3_hdr}, which begins with the distance to the next one. */
+    private static final int SECONDS = 4;
+
+    private static final int NANOS = 8;
+    private static final int CAPTURED = 12;
+    private static final int LENGTH = 16;
+    private static final int NETWORK_HEADER = 26;
+
+    private static final VarHandle INTS = MethodHandles.byteBufferViewVarHandle(int[].class, ByteOrder.nativeOrder());
+
+    interface Reader {
+        /** The bytes are valid only during the call. The time is that of the wall clock. */
+        void read(byte[] packet, int captured, int length, long unixMicros);
+    }
+
+    private final PacketSocket socket;
+    private final ByteBuffer ring;
+    private final NativeBlock statistics = NativeBlock.of(16);
+    private final byte[] packet = new byte[WireLimits.CAPTURED_BYTES];
+    private int block;
+
+    PacketRing(PacketSocket socket) throws IOException {
+        this.socket = socket;
+        int bytes = BLOCKS * BLOCK_BYTES;
+        socket.setOption(PACKET_VERSION, TPACKET_V3);
+        socket.setOption(PACKET_RX_RING, BLOCK_BYTES, BLOCKS, FRAME_BYTES, bytes / FRAME_BYTES, DELAY_MILLIS, 0, 0);
+        long address = ObserverCalls.mmap(0, bytes, READ_AND_WRITE, MAP_SHARED, socket.fd, 0);
+        PacketSocket.check(address, "map the packet ring");
+        ring = new Pointer(address).getByteBuffer(0, bytes).order(ByteOrder.nativeOrder());
+    }
+
+    /** Passes on the packets of the next block. Returns false if the kernel has not finished that yet. */
+    boolean readBlock(Reader reader) {
+        int start = block * BLOCK_BYTES;
+        if (((int) INTS.getAcquire(ring, start + STATUS) & 1) == 0) {
+            return false;
+        }
+        int at = start + ring.getInt(start + FIRST_PACKET);
+        for (int left = ring.getInt(start + PACKETS); left > 0; left--) {
+            int captured = Math.min(packet.length, ring.getInt(at + CAPTURED));
+            ring.get(at + Short.toUnsignedInt(ring.getShort(at + NETWORK_HEADER)), packet, 0, captured);
+            long micros =
+                    Integer.toUnsignedLong(ring.getInt(at + SECONDS)) * 1_000_000 + ring.getInt(at + NANOS) / 1_000;
+            reader.read(packet, captured, ring.getInt(at + LENGTH), micros);
+            at += ring.getInt(at);
+        }
+        INTS.setRelease(ring, start + STATUS, 0);
+        block = (block + 1) % BLOCKS;
+        return true;
+    }
+
+    /** The packets for which the ring has had no room since the last call. */
+    long takeDropped() throws IOException {
+        statistics.bytes().putInt(12, 12);
+        PacketSocket.check(
+                LibC.getsockopt(
+                        socket.fd,
+                        PacketSocket.SOL_PACKET,
+                        PACKET_STATISTICS,
+                        statistics.address(),
+                        statistics.address() + 12),
+                "read the packet socket's statistics");
+        return Integer.toUnsignedLong(statistics.bytes().getInt(4));
+    }
+}

@@ -1,0 +1,207 @@
+package io.gossamer.calls.protocol;
+
+import io.gossamer.proto.CallFailures;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Follows a TLS handshake, and keeps its tickets and closing alerts from passing for calls (RFC 5246, RFC 8446). */
+final class Tls implements Recogniser {
+    private static final int HEADER = 5;
+    private static final int CHANGE_CIPHER = 20;
+    private static final int ALERT = 21;
+    private static final int HANDSHAKE = 22;
+    private static final int DATA = 23;
+    private static final int RECORD_MAX = 16_384 + 2_048;
+
+    /** The sizes of TLS 1.3's encrypted records: an alert, and Finished with SHA-256 or SHA-384. */
+    private static final int ENCRYPTED_ALERT = 19;
+
+    private static final int FINISHED_SHORT = 53;
+    private static final int FINISHED_LONG = 69;
+
+    private static final int TICKET_MIN = 50;
+    private static final int TICKET_MAX = 4_096;
+
+    private static final Map<Integer, String> ALERTS = Map.ofEntries(
+            Map.entry(40, "handshake failure"),
+            Map.entry(42, "bad certificate"),
+            Map.entry(43, "unsupported certificate"),
+            Map.entry(44, "certificate revoked"),
+            Map.entry(45, "certificate expired"),
+            Map.entry(46, "certificate unknown"),
+            Map.entry(48, "unknown certificate authority"),
+            Map.entry(49, "access denied"),
+            Map.entry(70, "protocol version"),
+            Map.entry(71, "insufficient security"),
+            Map.entry(80, "internal error"),
+            Map.entry(112, "unrecognized name"),
+            Map.entry(116, "certificate required"),
+            Map.entry(120, "no application protocol"));
+
+    private enum Stage {
+        HELLO,
+        SERVER_HELLO,
+        /** The client has finished a handshake of TLS 1.3, after which servers send tickets. */
+        TICKETS,
+        OPEN
+    }
+
+    private Stage stage;
+    private int firstRecord;
+
+    private Tls(Stage stage) {
+        this.stage = stage;
+    }
+
+    static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
+        if (!fromClient || !isRecord(data, 0)) {
+            return null;
+        }
+        if (data.u8(0) == HANDSHAKE && data.u8(HEADER) == 1) {
+            return new Tls(Stage.HELLO);
+        }
+        return !opening && data.u8(0) == DATA && end(data, 0) == data.length() ? new Tls(Stage.OPEN) : null;
+    }
+
+    private static boolean isRecord(Segment data, int at) {
+        return data.u8(at) >= CHANGE_CIPHER
+                && data.u8(at) <= DATA
+                && data.u8(at + 1) == 3
+                && data.u8(at + 2) <= 4
+                && size(data, at) > 0
+                && size(data, at) <= RECORD_MAX;
+    }
+
+    private static int size(Segment data, int record) {
+        return data.u16(record + 3);
+    }
+
+    private static int end(Segment data, int record) {
+        return record + HEADER + size(data, record);
+    }
+
+    @Override
+    public String protocol() {
+        return "tls";
+    }
+
+    @Override
+    public boolean isOpaque() {
+        return true;
+    }
+
+    @Override
+    public boolean isInHandshake() {
+        return stage == Stage.HELLO || stage == Stage.SERVER_HELLO;
+    }
+
+    @Override
+    public boolean isNoise(Segment data) {
+        return !isInHandshake() && isRecord(data, 0) && isAlert(data, 0) && end(data, 0) == data.length();
+    }
+
+    private static boolean isAlert(Segment data, int record) {
+        return data.u8(record) == ALERT || (data.u8(record) == DATA && size(data, record) == ENCRYPTED_ALERT);
+    }
+
+    @Override
+    public void onRequest(Segment data, Turn turn) {
+        if (stage == Stage.HELLO) {
+            turn.setCalls(0);
+            readServerName(data, turn);
+        } else if (stage == Stage.SERVER_HELLO) {
+            readLastFlight(data, turn);
+        } else if (isRecord(data, 0) && data.u8(0) == DATA) {
+            turn.setCalls(1);
+        }
+    }
+
+    private void readLastFlight(Segment data, Turn turn) {
+        turn.setCalls(0);
+        for (int at = 0; isRecord(data, at); at = end(data, at)) {
+            int type = data.u8(at);
+            if (!isInHandshake()) {
+                turn.setCalls(type == DATA && !isAlert(data, at) ? 1 : 0);
+            } else if (isAlert(data, at)) {
+                fail("the client", data, at, turn);
+                return;
+            } else if (type == HANDSHAKE && data.u8(at + HEADER) == 1) {
+                return; // a second hello, which the server has asked for
+            } else if (type == HANDSHAKE) {
+                stage = Stage.OPEN;
+            } else if (type == DATA) {
+                stage = Stage.TICKETS;
+                if (size(data, at) != FINISHED_SHORT && size(data, at) != FINISHED_LONG) {
+                    break; // the client's certificate
+                }
+            }
+        }
+    }
+
+    @Override
+    public void onReply(Segment data, Turn turn) {
+        if (isInHandshake() && isRecord(data, 0) && data.u8(0) == ALERT && data.u8(HEADER) == 2) {
+            fail("the server", data, 0, turn);
+        } else if (stage == Stage.HELLO && !isRecord(data, 0) && data.captured() >= HEADER) {
+            stage = Stage.OPEN;
+            turn.fail(CallFailures.Kind.HANDSHAKE, "not TLS", "the server does not speak TLS");
+        } else if (stage == Stage.HELLO) {
+            stage = Stage.SERVER_HELLO;
+        } else if (stage == Stage.TICKETS) {
+            readTickets(data, turn);
+        }
+    }
+
+    /** OpenSSL sends two tickets of one size. A single small record may be a ticket or the answer. */
+    private void readTickets(Segment data, Turn turn) {
+        int size = isRecord(data, 0) ? size(data, 0) : 0;
+        boolean small = size >= TICKET_MIN && size <= TICKET_MAX;
+        boolean alone = data.length() == HEADER + size;
+        if (small && alone && firstRecord == 0) {
+            firstRecord = size;
+            turn.doubtAnswer();
+            return;
+        }
+        stage = Stage.OPEN;
+        if (small && ((alone && size == firstRecord) || (firstRecord == 0 && data.length() == 2 * (HEADER + size)))) {
+            turn.keepWaiting();
+        }
+    }
+
+    private void fail(String sender, Segment data, int record, Turn turn) {
+        stage = Stage.OPEN;
+        int number = data.u8(record) == ALERT && size(data, record) == 2 ? data.u8(record + HEADER + 1) : -1;
+        String reason = number < 0 ? "" : ALERTS.getOrDefault(number, "alert " + number);
+        turn.fail(
+                CallFailures.Kind.HANDSHAKE,
+                reason.isEmpty() ? "alert" : reason,
+                sender + " ends the TLS handshake" + (reason.isEmpty() ? "" : ": " + reason));
+    }
+
+    private static void readServerName(Segment hello, Turn turn) {
+        if (!hello.isFirst()) {
+            return;
+        }
+        // After the version and the random bytes come the session, the ciphers and the compression methods.
+        int at = HEADER + 4 + 2 + 32;
+        at += 1 + hello.u8(at);
+        at += 2 + hello.u16(at);
+        at += 1 + hello.u8(at) + 2;
+        while (hello.u16(at) > 0 && hello.u16(at + 2) >= 0) {
+            at += 4 + hello.u16(at + 2);
+        }
+        int length = hello.u16(at + 7);
+        if (hello.u16(at) == 0 && length > 0 && at + 9 + length <= hello.captured()) {
+            StringBuilder name = new StringBuilder(length);
+            for (int i = 0; i < length; i++) {
+                name.append((char) hello.u8(at + 9 + i));
+            }
+            turn.setServerName(name.toString());
+        }
+    }
+
+    @Override
+    public void onGap() {
+        stage = Stage.OPEN;
+    }
+}

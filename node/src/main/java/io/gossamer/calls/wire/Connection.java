@@ -1,0 +1,287 @@
+package io.gossamer.calls.wire;
+
+import io.gossamer.proto.CallCounts;
+import io.gossamer.proto.CallFailures;
+import io.gossamer.proto.CallReport;
+import io.gossamer.topology.CallTotals;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One TCP connection. Its sequence numbers show which packets are copies, and whether any were missed. A failure counts only if they
+ * show that nothing was.
+ */
+final class Connection {
+    /** A packet whose numbers are further off than this is not of this connection. */
+    private static final int DISTANCE_MAX = 1 << 30;
+
+    private enum State {
+        CONNECTING,
+        /** It has been counted as a failure, but may still open. */
+        OVERDUE,
+        OPEN,
+        /** One side has closed, or both. */
+        CLOSED
+    }
+
+    private final ConnectionTable table;
+    private final Conversation conversation = new Conversation(this);
+    private final boolean isNew;
+    private final long startMicros;
+    private Endpoint client;
+    private Endpoint server;
+    private @Nullable Endpoint backend;
+    private CallReport.@Nullable Owner owner;
+    private State state;
+
+    /** The next byte of each side, and the first of the present request. */
+    private int clientNext;
+
+    private int serverNext;
+    private int requestStart;
+    private final int synSequence;
+
+    private long lastMicros;
+    private long clientDataMicros;
+    private boolean resending;
+    private boolean unsure;
+    private @Nullable CallTotals row;
+    private long rowWindow;
+
+    /** @param packet a SYN, or the first data that is seen of an older connection */
+    Connection(ConnectionTable table, Packet packet, boolean fromClient) {
+        this.table = table;
+        isNew = packet.has(Packet.SYN);
+        startMicros = packet.micros;
+        lastMicros = packet.micros;
+        client = fromClient ? packet.source() : packet.destination();
+        server = fromClient ? packet.destination() : packet.source();
+        state = isNew ? State.CONNECTING : State.OPEN;
+        synSequence = packet.sequence;
+        clientNext = isNew ? packet.sequence + 1 : fromClient ? packet.sequence : packet.acknowledged;
+        serverNext = fromClient ? packet.acknowledged : packet.sequence;
+        requestStart = clientNext;
+        if (!isNew) {
+            table.servers.add(server);
+        }
+        findOwner();
+    }
+
+    private void findOwner() {
+        if (owner == null && table.host.hasAddress(client.address())) {
+            owner = table.host.ownerOf(client, server);
+            Servers.Server known = table.servers.find(server);
+            if (owner != null && known != null) {
+                known.noteOwner(owner);
+            }
+        }
+    }
+
+    /** The same packet has been seen again with other addresses. On the way to the server, the first has the ones that the client used. */
+    void addTranslation(Packet packet, boolean fromClient) {
+        Endpoint otherServer = fromClient ? packet.destination() : packet.source();
+        if (!otherServer.equals(server)) {
+            backend = fromClient ? otherServer : backend == null ? server : backend;
+            server = fromClient ? server : otherServer;
+        }
+        if (!fromClient) {
+            client = packet.destination();
+            table.servers.add(server);
+            findOwner();
+        }
+        row = null;
+    }
+
+    /** Whether a SYN is the one that opened it, and not that of a new connection between the same ports. */
+    boolean beganWith(Packet syn) {
+        return isNew && syn.sequence == synSequence;
+    }
+
+    void add(Packet packet, boolean fromClient) {
+        if (state == State.CONNECTING || state == State.OVERDUE) {
+            addWhileConnecting(packet, fromClient);
+        } else if (!packet.has(Packet.SYN)) {
+            addWhileOpen(packet, fromClient);
+        }
+    }
+
+    private void addWhileConnecting(Packet packet, boolean fromClient) {
+        boolean answer = !fromClient && packet.has(Packet.ACK) && packet.acknowledged == clientNext;
+        if (fromClient && packet.has(Packet.SYN)) {
+            lastMicros = packet.micros;
+        } else if (answer && packet.has(Packet.RST)) {
+            failToConnect(CallFailures.Kind.REFUSED, packet.micros);
+        } else if (answer && packet.has(Packet.SYN)) {
+            serverNext = packet.sequence + 1;
+            open(packet.micros);
+            conversation.open(packet.micros);
+        } else if (fromClient && packet.has(Packet.RST)) {
+            state = State.CLOSED;
+        } else if (packet.has(Packet.ACK) && isNear(fromClient ? packet.sequence : packet.acknowledged, clientNext)) {
+            // The server's answer was missed.
+            serverNext = fromClient ? packet.acknowledged : packet.sequence;
+            open(packet.micros);
+            addWhileOpen(packet, fromClient);
+        }
+    }
+
+    private void open(long micros) {
+        state = State.OPEN;
+        lastMicros = micros;
+        table.servers.add(server);
+        CallCounts.Builder numbers = row(micros).numbers();
+        numbers.setOpened(numbers.getOpened() + 1);
+    }
+
+    /** An ICMP message has quoted one of its packets. */
+    void addUnreachable(Packet packet) {
+        if ((state == State.CONNECTING || state == State.OVERDUE) && beganWith(packet)) {
+            failToConnect(
+                    packet.kind == Packet.Kind.PORT_UNREACHABLE
+                            ? CallFailures.Kind.REFUSED
+                            : CallFailures.Kind.UNREACHABLE,
+                    packet.micros);
+        }
+    }
+
+    private void failToConnect(CallFailures.Kind kind, long micros) {
+        if (state == State.CONNECTING) {
+            row(micros).addFailures(kind, "", "", "", 1);
+        }
+        state = State.CLOSED;
+        lastMicros = micros;
+    }
+
+    private static boolean isNear(int number, int expected) {
+        return Math.abs((long) (number - expected)) < DISTANCE_MAX;
+    }
+
+    private void addWhileOpen(Packet packet, boolean fromClient) {
+        int skipped = packet.sequence - (fromClient ? clientNext : serverNext);
+        int unseen = packet.has(Packet.ACK) ? packet.acknowledged - (fromClient ? serverNext : clientNext) : 0;
+        boolean closes = packet.has(Packet.FIN) || packet.has(Packet.RST);
+        if (!isNear(skipped, 0) || !isNear(unseen, 0)) {
+            return;
+        }
+        if (skipped + packet.length <= 0 && !(closes && skipped + packet.length == 0)) {
+            // A keep-alive probe repeats at most one byte.
+            resending |= fromClient && packet.length > 1 && packet.micros - clientDataMicros > WireLimits.COPY;
+            return;
+        }
+        lastMicros = packet.micros;
+        // A FIN takes up a number.
+        if (state == State.OPEN ? skipped != 0 || unseen > 0 : skipped < 0 || skipped > 1 || unseen > 1) {
+            conversation.onGap(skipped != 0);
+        }
+        clientNext = fromClient ? packet.sequence + packet.length : clientNext + Math.max(0, unseen);
+        serverNext = fromClient ? serverNext + Math.max(0, unseen) : packet.sequence + packet.length;
+        if (packet.length > 0 && !packet.has(Packet.RST)) {
+            addData(packet, fromClient);
+        }
+        if (closes && state == State.OPEN) {
+            state = State.CLOSED;
+            conversation.onClose(!fromClient, packet.has(Packet.RST), packet.micros);
+            if (isNew && conversation.hasSpoken()) {
+                row(packet.micros).addClosed(packet.micros - startMicros, conversation.turns(), !fromClient);
+            }
+        }
+    }
+
+    private void addData(Packet packet, boolean fromClient) {
+        CallCounts.Builder numbers = row(packet.micros).numbers();
+        resending = false;
+        if (fromClient) {
+            numbers.setSentBytes(numbers.getSentBytes() + packet.length);
+            clientDataMicros = packet.micros;
+            if (state == State.OPEN && conversation.onRequest(packet)) {
+                requestStart = packet.sequence;
+            }
+        } else {
+            numbers.setReceivedBytes(numbers.getReceivedBytes() + packet.length);
+            conversation.onReply(packet, !conversation.hasSpoken() || packet.acknowledged - requestStart > 0);
+        }
+    }
+
+    /** Packets may have been missed. */
+    void doubtWait() {
+        unsure = true;
+        conversation.doubtWait();
+    }
+
+    /** Adds its state to the window. Returns whether it can be forgotten. */
+    boolean endWindow(long nowMicros, long idleMicros) {
+        long quietMicros = nowMicros - lastMicros;
+        if (state == State.CONNECTING || state == State.OVERDUE) {
+            return endWindowWhileConnecting(nowMicros, quietMicros);
+        }
+        if (state == State.CLOSED || quietMicros > idleMicros) {
+            boolean over = quietMicros > WireLimits.COPY;
+            if (over) {
+                conversation.onGap(false);
+            }
+            return over;
+        }
+        findOwner();
+        conversation.endWindow(nowMicros, resending);
+        return false;
+    }
+
+    /** A client doubles the time between its SYNs, and sends nothing when it gives up. */
+    private boolean endWindowWhileConnecting(long nowMicros, long quietMicros) {
+        if (unsure || nowMicros - startMicros < WireLimits.CONNECT_TIMEOUT) {
+            return unsure;
+        }
+        findOwner();
+        CallTotals totals = row(nowMicros);
+        if (state == State.CONNECTING) {
+            state = State.OVERDUE;
+            totals.addFailures(CallFailures.Kind.UNREACHABLE, "", "", "", 1);
+        }
+        if (quietMicros > lastMicros - startMicros + 2 * WireLimits.SHORT_LIFE) {
+            return true;
+        }
+        totals.waits().add(nowMicros - startMicros, 1);
+        totals.numbers().setUnacknowledged(totals.numbers().getUnacknowledged() + 1);
+        return false;
+    }
+
+    boolean isNew() {
+        return isNew;
+    }
+
+    boolean isSilent() {
+        return !conversation.hasSpoken();
+    }
+
+    void noteGreeting() {
+        table.servers.add(server).speaksFirst = true;
+    }
+
+    boolean expectsGreeting() {
+        Servers.Server known = table.servers.find(server);
+        return known != null && known.speaksFirst;
+    }
+
+    /** A visitor may send any name to a server of this host. */
+    void nameServer(String name) {
+        if (table.rows.isNear(client.address()) && !table.host.hasAddress(server.address())) {
+            table.servers.name(server.address(), name);
+        }
+    }
+
+    CallTotals row(long nowMicros) {
+        if (row == null || rowWindow != table.rows.window()) {
+            rowWindow = table.rows.window();
+            row = table.rows.of(client.address(), presentOwner(nowMicros), server, backend, nowMicros);
+        }
+        return row;
+    }
+
+    private CallReport.@Nullable Owner presentOwner(long nowMicros) {
+        if (owner != null) {
+            boolean lasting = !isNew || nowMicros - startMicros >= WireLimits.SHORT_LIFE;
+            return lasting ? owner : owner.toBuilder().clearInode().build();
+        }
+        Servers.Server known = table.servers.find(server);
+        return known != null && table.host.hasAddress(client.address()) ? known.usualOwner() : null;
+    }
+}

@@ -1,0 +1,128 @@
+package io.gossamer.calls.wire;
+
+import io.gossamer.proto.CallReport;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Counts the calls in a host's packets. A packet appears once on each interface that it crosses, and address translation changes its
+ * addresses on the way, but not its sequence numbers. For one thread.
+ */
+public final class ConnectionTable {
+    /** The copies of a packet follow each other closely, so few first packets need to be remembered. A power of two. */
+    private static final int FIRST_PACKETS = 256;
+
+    /** @param tuple as it was first seen, in the direction from the client if {@code fromClient} */
+    private record Path(Tuple tuple, boolean fromClient, Connection connection) {}
+
+    private record FirstPacket(int sequence, int acknowledged, int length, long micros, Path path) {}
+
+    final Host host;
+    final Servers servers;
+    final Rows rows;
+
+    private final Lookups lookups;
+    private final Packet packet = new Packet();
+    private final Map<Tuple, Path> paths = new HashMap<>();
+    private final List<Connection> connections = new ArrayList<>();
+    private final FirstPacket[] firstPackets = new FirstPacket[FIRST_PACKETS];
+    private int silent;
+
+    public ConnectionTable(Host host) {
+        this.host = host;
+        servers = new Servers(host);
+        rows = new Rows(host, servers);
+        lookups = new Lookups(rows, servers);
+    }
+
+    /**
+     * @param bytes begins with the IP header, and is not kept
+     * @param length of the packet before it was cut
+     * @param micros on a monotonic clock
+     */
+    public void add(byte[] bytes, int captured, int length, long micros) {
+        if (!packet.parse(bytes, captured, length, micros)) {
+            return;
+        }
+        if (packet.kind == Packet.Kind.TCP) {
+            addTcp();
+        } else if (packet.kind == Packet.Kind.UDP || !packet.quotesTcp) {
+            lookups.add(packet);
+        } else if (paths.containsKey(packet.tuple)) {
+            paths.get(packet.tuple).connection().addUnreachable(packet);
+        }
+    }
+
+    private void addTcp() {
+        Path path = paths.get(packet.tuple);
+        boolean opens = packet.has(Packet.SYN) && !packet.has(Packet.ACK);
+        if (path == null || (opens && !path.connection().beganWith(packet))) {
+            boolean carriesData = packet.length > 1 && packet.has(Packet.ACK) && !packet.has(Packet.SYN);
+            if (!(opens || carriesData) || !hasRoom(opens)) {
+                return;
+            }
+            path = newPath(opens);
+            paths.remove(path.tuple());
+            paths.put(path.tuple(), path);
+        }
+        Connection connection = path.connection();
+        boolean wasSilent = connection.isSilent();
+        connection.add(packet, path.fromClient() == path.tuple().hasSourceOf(packet.tuple));
+        silent -= wasSilent && !connection.isSilent() ? 1 : 0;
+    }
+
+    /** A connection whose SYN had no room is found again with its first data. */
+    private boolean hasRoom(boolean opens) {
+        boolean room = Math.max(paths.size(), connections.size()) < WireLimits.CONNECTIONS_MAX
+                && (!opens || silent < WireLimits.SILENT_CONNECTIONS_MAX);
+        if (!room) {
+            rows.noteUntracked(!opens);
+        }
+        return room;
+    }
+
+    private Path newPath(boolean opens) {
+        int slot = packet.sequence * 0x9e37_79b9 >>> 16 & (FIRST_PACKETS - 1);
+        FirstPacket earlier = firstPackets[slot];
+        if (earlier != null
+                && earlier.sequence() == packet.sequence
+                && earlier.acknowledged() == packet.acknowledged
+                && earlier.length() == packet.length
+                && Math.abs(packet.micros - earlier.micros()) < WireLimits.COPY) {
+            Path original = earlier.path();
+            original.connection().addTranslation(packet, original.fromClient());
+            return new Path(packet.tuple.copy(), original.fromClient(), original.connection());
+        }
+        boolean fromClient = opens || servers.isServer(packet.destination(), packet.source());
+        Path path = new Path(packet.tuple.copy(), fromClient, new Connection(this, packet, fromClient));
+        firstPackets[slot] = new FirstPacket(packet.sequence, packet.acknowledged, packet.length, packet.micros, path);
+        connections.add(path.connection());
+        silent++;
+        return path;
+    }
+
+    /** Packets were dropped or not watched, so what seems to wait may have been answered. */
+    public void doubtWaits() {
+        connections.forEach(Connection::doubtWait);
+        lookups.forgetWaits();
+    }
+
+    /** Adds the rows of the window that ends now. All earlier packets must have been added. */
+    public void endWindow(long nowMicros, CallReport.Builder report) {
+        long idleMicros =
+                4L * paths.size() > 3L * WireLimits.CONNECTIONS_MAX ? WireLimits.IDLE_WHEN_FULL : WireLimits.IDLE;
+        Set<Connection> over = Collections.newSetFromMap(new IdentityHashMap<>());
+        connections.removeIf(connection -> connection.endWindow(nowMicros, idleMicros) && over.add(connection));
+        if (!over.isEmpty()) {
+            paths.values().removeIf(path -> over.contains(path.connection()));
+        }
+        silent = (int) connections.stream().filter(Connection::isSilent).count();
+        lookups.endWindow(nowMicros);
+        rows.drainTo(report);
+    }
+}

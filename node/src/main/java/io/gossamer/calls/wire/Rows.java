@@ -1,0 +1,119 @@
+package io.gossamer.calls.wire;
+
+import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.proto.CallReport;
+import io.gossamer.topology.CallTotals;
+import java.net.InetAddress;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The counts of the present window, by client and server. */
+final class Rows {
+    /** @param client null for all that have no row of their own */
+    private record Key(
+            @Nullable HostAddress client,
+            CallReport.@Nullable Owner owner,
+            Endpoint server,
+            @Nullable Endpoint backend) {}
+
+    private final Host host;
+    private final Servers servers;
+    private final Map<Key, CallTotals> rows = new LinkedHashMap<>();
+    private CallTotals discarded = new CallTotals();
+    private int unknownServers;
+    private long untracked;
+    private boolean incomplete;
+    private long window;
+
+    Rows(Host host, Servers servers) {
+        this.host = host;
+        this.servers = servers;
+    }
+
+    /** A row is valid for as long as this stays the same. */
+    long window() {
+        return window;
+    }
+
+    /** Notes that a connection or a row had no room. */
+    void noteUntracked(boolean losesCalls) {
+        untracked++;
+        incomplete |= losesCalls;
+    }
+
+    CallTotals of(
+            HostAddress client,
+            CallReport.@Nullable Owner owner,
+            Endpoint server,
+            @Nullable Endpoint backend,
+            long nowMicros) {
+        Servers.Server known = servers.find(server);
+        boolean named = isNear(client) || (known != null && known.admits(client, nowMicros));
+        Key key = new Key(named ? client : null, owner, server, backend);
+        if (rows.size() >= WireLimits.DETAILED_ROWS_MAX && !rows.containsKey(key)) {
+            // A client that loses its own row would seem to have stopped calling.
+            incomplete |= named && !host.hasAddress(client);
+            key = new Key(
+                    host.hasAddress(client) ? client : null,
+                    owner == null ? null : owner.toBuilder().clearInode().build(),
+                    server,
+                    backend);
+        }
+        CallTotals row = rows.get(key);
+        if (row != null) {
+            return row;
+        }
+        if (rows.size() >= WireLimits.ROWS_MAX
+                || (known == null && ++unknownServers > WireLimits.UNKNOWN_SERVER_ROWS_MAX)) {
+            noteUntracked(known != null);
+            return discarded;
+        }
+        return rows.computeIfAbsent(key, first -> new CallTotals());
+    }
+
+    /** Whether an address is this host's, or private, as those of containers and of most meshes are. */
+    boolean isNear(HostAddress address) {
+        if (address.high() != 0) {
+            return address.high() >>> 57 == 0xfc >> 1
+                    || address.high() >>> 54 == 0xfe80 >> 6
+                    || host.hasAddress(address);
+        }
+        long v4 = address.low() & 0xffff_ffffL;
+        return v4 >> 24 == 10
+                || v4 >> 20 == 0xac1
+                || v4 >> 16 == 0xc0a8
+                || v4 >> 22 == (100 << 2 | 1)
+                || host.hasAddress(address);
+    }
+
+    /** Ends the window. */
+    void drainTo(CallReport.Builder report) {
+        rows.forEach((key, totals) -> {
+            CallReport.Row.Builder row = report.addRowsBuilder()
+                    .setClient(key.client() == null ? "" : text(key.client()))
+                    .setServer(text(key.server().address()))
+                    .setPort(key.server().port())
+                    .setServerName(servers.nameOf(key.server().address()))
+                    .setCounts(totals.build());
+            if (key.owner() != null) {
+                row.setOwner(key.owner());
+            }
+            if (key.backend() != null) {
+                row.setBackend(text(key.backend().address()))
+                        .setBackendPort(key.backend().port());
+            }
+        });
+        report.setIncomplete(report.getIncomplete() || incomplete).setUntracked(untracked);
+        rows.clear();
+        discarded = new CallTotals();
+        unknownServers = 0;
+        incomplete = false;
+        window++;
+    }
+
+    private static String text(HostAddress address) {
+        InetAddress plain = address.toInetAddress();
+        return plain.getHostAddress();
+    }
+}

@@ -1,0 +1,55 @@
+package io.gossamer.calls.wire;
+
+/** The limits and durations of the observer's tables. Durations are in microseconds. */
+public final class WireLimits {
+    /** Of each packet, with its headers. A status and its reason fit, and copying more slows the applications. */
+    public static final int CAPTURED_BYTES = 640;
+
+    /** Connections, of which each translated address counts again. */
+    public static final int CONNECTIONS_MAX = 20_000;
+
+    /** Of those, the ones that have carried no data. A flood of connects thus leaves room for calls. */
+    static final int SILENT_CONNECTIONS_MAX = 5_000;
+
+    /** The rows of one report. */
+    public static final int ROWS_MAX = 2_000;
+
+    /** With more rows than this, new ones merge the sockets of one owner and the clients of one server. */
+    static final int DETAILED_ROWS_MAX = 1_000;
+
+    /** Rows of servers that have never answered. A port scan has thousands. */
+    static final int UNKNOWN_SERVER_ROWS_MAX = 200;
+
+    /** Clients with a public address that have a row of their own, for each server. Hosts of the mesh may be among them. */
+    static final int PUBLIC_CLIENTS_MAX = 16;
+
+    /** Servers and names that are remembered, each. */
+    static final int SERVERS_MAX = 4_096;
+
+    static final int LOOKUPS_MAX = 4_096;
+
+    /** Two SYNs have then had no answer, which the loss of one packet does not explain. */
+    static final long CONNECT_TIMEOUT = 2_500_000;
+
+    static final long LOOKUP_TIMEOUT = 3_000_000;
+
+    /** The copies of a packet on several interfaces come within this time. A later one was sent again. */
+    static final long COPY = 100_000;
+
+    /** A side that has been quiet for this long has finished speaking. */
+    static final long PAUSE = 200_000;
+
+    /** A connection that closes this soon after the client's last words was ended by them. */
+    static final long GOODBYE = 50_000;
+
+    /** A connection that is older than this is looked up by its own socket. */
+    static final long SHORT_LIFE = 1_000_000;
+
+    /** A connection that is idle for this long is forgotten, and found again with its next packet. */
+    static final long IDLE = 900_000_000;
+
+    /** The same while the table is nearly full. */
+    static final long IDLE_WHEN_FULL = 20_000_000;
+
+    private WireLimits() {}
+}

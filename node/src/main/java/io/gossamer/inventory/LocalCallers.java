@@ -1,0 +1,15 @@
+package io.gossamer.inventory;
+
+import io.gossamer.proto.CallReport;
+import java.util.Map;
+
+/**
+ * The names of the programs from which this host's connections come. What is in doubt is left out.
+ *
+ * @param byOwner for sockets on the host's own network
+ * @param byAddress for containers that have a network of their own
+ */
+public record LocalCallers(Map<CallReport.Owner, String> byOwner, Map<String, String> byAddress) {
+    /** The name of this daemon. */
+    public static final String DAEMON = "gossamer";
+}

@@ -1,0 +1,147 @@
+package io.gossamer.topology;
+
+import io.gossamer.proto.CallCounts;
+import io.gossamer.proto.CallFailures;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** Adds up the counts of calls, within fixed limits. Not thread-safe. */
+public final class CallTotals {
+    /** Further operations count without a name. */
+    public static final int OPERATIONS_MAX = 32;
+
+    /** Further failures count by their kind alone. */
+    public static final int REASONS_MAX = 8;
+
+    /** Connections with at least this many turns count together. */
+    public static final int TURNS_MAX = 9;
+
+    private record Reason(CallFailures.Kind kind, String code, String operation) {}
+
+    private final CallCounts.Builder counts = CallCounts.newBuilder();
+    private final Map<String, int[]> operations = new HashMap<>(0);
+    private final Map<Reason, CallFailures.Builder> failures = new HashMap<>(0);
+    private final Latencies latency = new Latencies();
+    private final Latencies lives = new Latencies();
+    private final Latencies waits = new Latencies();
+    private final int[] closedAfterTurns = new int[TURNS_MAX + 1];
+
+    public static long failed(CallCounts counts) {
+        return counts.getFailuresList().stream()
+                .mapToLong(CallFailures::getCount)
+                .sum();
+    }
+
+    public static Optional<CallFailures> commonestFailure(CallCounts counts) {
+        return counts.getFailuresList().stream().max(Comparator.comparingInt(CallFailures::getCount));
+    }
+
+    /** The plain numbers, which may be changed directly. */
+    public CallCounts.Builder numbers() {
+        return counts;
+    }
+
+    public Latencies latency() {
+        return latency;
+    }
+
+    public Latencies waits() {
+        return waits;
+    }
+
+    public void addSuccesses(String operation, int count) {
+        counts.setSucceeded(counts.getSucceeded() + count);
+        addOperation(operation, count);
+    }
+
+    private void addOperation(String operation, int count) {
+        if (!operation.isEmpty() && (operations.size() < OPERATIONS_MAX || operations.containsKey(operation))) {
+            operations.computeIfAbsent(operation, first -> new int[1])[0] += count;
+        }
+    }
+
+    public void addFailures(CallFailures.Kind kind, String code, String text, String operation, int count) {
+        Reason own = new Reason(kind, code, operation);
+        Reason reason = failures.size() < REASONS_MAX || failures.containsKey(own) ? own : new Reason(kind, "", "");
+        CallFailures.Builder known = failures.computeIfAbsent(reason, first -> CallFailures.newBuilder()
+                .setKind(kind)
+                .setCode(first.code())
+                .setOperation(first.operation()));
+        known.setCount(known.getCount() + count);
+        if (reason.equals(own) && !text.isEmpty()) {
+            known.setText(text);
+        }
+    }
+
+    public void addClosed(long lifeMicros, int turns, boolean byServer) {
+        lives.add(lifeMicros, 1);
+        closedAfterTurns[Math.min(TURNS_MAX, turns)]++;
+        counts.setClosedByServer(counts.getClosedByServer() + (byServer ? 1 : 0));
+    }
+
+    /** Adds what happened in a window, multiplied by a factor. */
+    public void addEvents(CallCounts more, double factor) {
+        if (!more.getProtocol().isEmpty()) {
+            counts.setProtocol(more.getProtocol());
+        }
+        counts.setOpened(counts.getOpened() + scaled(more.getOpened(), factor))
+                .setSucceeded(counts.getSucceeded() + scaled(more.getSucceeded(), factor))
+                .setOneWay(counts.getOneWay() + scaled(more.getOneWay(), factor))
+                .setClosedByServer(counts.getClosedByServer() + scaled(more.getClosedByServer(), factor))
+                .setSentBytes(counts.getSentBytes() + Math.round(more.getSentBytes() * factor))
+                .setReceivedBytes(counts.getReceivedBytes() + Math.round(more.getReceivedBytes() * factor));
+        new TreeMap<>(more.getOperationsMap()).forEach((name, count) -> addOperation(name, scaled(count, factor)));
+        for (CallFailures each : more.getFailuresList()) {
+            addFailures(
+                    each.getKind(),
+                    each.getCode(),
+                    each.getText(),
+                    each.getOperation(),
+                    scaled(each.getCount(), factor));
+        }
+        latency.add(more.getLatency(), factor);
+        lives.add(more.getLives(), factor);
+        for (int turns = 0; turns < more.getClosedAfterTurnsCount(); turns++) {
+            closedAfterTurns[Math.min(TURNS_MAX, turns)] += scaled(more.getClosedAfterTurns(turns), factor);
+        }
+    }
+
+    /** Adds the connections and waits at the end of a window. They add up across pairs, but not across windows. */
+    public void addState(CallCounts more) {
+        counts.setOpen(counts.getOpen() + more.getOpen())
+                .setUnacknowledged(counts.getUnacknowledged() + more.getUnacknowledged())
+                .setPolling(counts.getPolling() + more.getPolling());
+        waits.add(more.getWaits(), 1);
+    }
+
+    private static int scaled(int count, double factor) {
+        return (int) Math.round(count * factor);
+    }
+
+    public CallCounts build() {
+        CallCounts.Builder built = counts.clone();
+        operations.forEach((name, count) -> built.putOperations(name, count[0]));
+        List<CallFailures.Builder> sorted = new ArrayList<>(failures.values());
+        sorted.sort(Comparator.comparingInt((CallFailures.Builder each) -> -each.getCount())
+                .thenComparing(each -> each.getKindValue() + each.getCode() + each.getOperation()));
+        sorted.forEach(built::addFailures);
+        if (latency.count() > 0) {
+            built.setLatency(latency.toProto());
+        }
+        if (waits.count() > 0) {
+            built.setWaits(waits.toProto());
+        }
+        if (lives.count() > 0) {
+            built.setLives(lives.toProto());
+            for (int count : closedAfterTurns) {
+                built.addClosedAfterTurns(count);
+            }
+        }
+        return built.build();
+    }
+}
