@@ -262,6 +262,7 @@ final class Modules implements AutoCloseable {
                 telemetry,
                 loggedRequests,
                 hostWatch.sockets(),
+                callWindows,
                 traceQuery.queries()));
         AnalysisModule analysis =
                 add(new AnalysisModule(context, membership, replication, links, targets, alerting.detectors()));
@@ -278,6 +279,7 @@ final class Modules implements AutoCloseable {
                 metrics.stored(),
                 links.windows(),
                 changes.log()));
+        serviceAlerts.judgedCalls().subscribe(calls -> topology.sources().calls.add(calls, clock.wallMillis()));
         hostAlerts.completeWith(scanned ->
                 topology.sources().complete(scanned, () -> hostAlerts.open().orElse(List.of())));
         add(new EvidenceModule(
@@ -286,6 +288,7 @@ final class Modules implements AutoCloseable {
                 alerting.evaluations(),
                 topology,
                 hostWatch,
+                callWindows,
                 workloads,
                 telemetry,
                 hosts,

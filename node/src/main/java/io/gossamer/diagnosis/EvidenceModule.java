@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.proto.CallWindow;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
@@ -70,6 +71,7 @@ public final class EvidenceModule implements NodeModule {
             Topic<MeshPicture> evaluations,
             TopologyModule topology,
             LocalPrograms programs,
+            Topic<CallWindow> calls,
             Platform platform,
             TelemetryModule telemetry,
             HostsModule hosts,
@@ -90,8 +92,7 @@ public final class EvidenceModule implements NodeModule {
         evaluations.subscribe(this::saveAlerts);
         WorkloadFrames workloads = new WorkloadFrames(platform, EvidenceFrames::withoutQuotation);
         evaluations.subscribe(picture -> saveWorkloads(workloads, picture.wallUnixMillis()));
-        EvidenceRecorder.attach(
-                programs,
+        EvidenceRecorder.attach(programs, calls,
                 platform,
                 telemetry,
                 changes,

@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.proto.CallWindow;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.core.events.Topic;
 import io.gossamer.diagnosis.evidence.EvidenceFrames;
@@ -42,6 +43,7 @@ final class EvidenceRecorder {
 
     static void attach(
             LocalPrograms host,
+            Topic<CallWindow> calls,
             Platform platform,
             TelemetryModule telemetry,
             ChangeLog changes,
@@ -55,6 +57,7 @@ final class EvidenceRecorder {
         EvidenceRecorder recorder = new EvidenceRecorder(Path.of(file));
         host.sockets()
                 .subscribe(sample -> recorder.write(EvidenceFrame.newBuilder().setSockets(sample)));
+        calls.subscribe(window -> recorder.write(EvidenceFrame.newBuilder().setCalls(window)));
         samples.subscribe(sample -> recorder.write(EvidenceFrame.newBuilder().setHost(sample)));
         samples.subscribe(sample -> recorder.addLinks(recentLinks.get()));
         changes.observed()

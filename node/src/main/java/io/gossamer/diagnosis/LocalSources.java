@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.diagnosis.source.CallSource;
 import io.gossamer.diagnosis.source.ErrorFloods;
 import io.gossamer.diagnosis.source.ExitReasons;
 import io.gossamer.diagnosis.source.LinkLossSource;
@@ -27,6 +28,7 @@ public final class LocalSources {
 
     private final Clock clock;
     public final SocketSource sockets;
+    public final CallSource calls;
     public final RequestSource requests;
     public final LogSource logs;
     public final LinkLossSource links;
@@ -39,6 +41,7 @@ public final class LocalSources {
     public LocalSources(String node, Clock clock, UnaryOperator<String> withoutLogHeader) {
         this.clock = clock;
         sockets = add(new SocketSource(node));
+        calls = add(new CallSource(node));
         requests = add(new RequestSource(node, clock));
         logs = add(new LogSource(node, clock, withoutLogHeader));
         links = add(new LinkLossSource(node));
@@ -74,6 +77,7 @@ public final class LocalSources {
                         failed);
             }
         }
+        facts.removeIf(seen -> calls.supersedes(seen, now));
         return facts.toPart(now);
     }
 }

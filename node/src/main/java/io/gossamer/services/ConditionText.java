@@ -1,5 +1,7 @@
 package io.gossamer.services;
 
+import java.util.stream.Collectors;
+import java.util.Comparator;
 import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.text.Durations;
 import java.time.Duration;
@@ -8,7 +10,33 @@ import java.util.Locale;
 
 /** Puts a service's counts and their assessment into words, for somebody who asks why it did not page. */
 final class ConditionText {
+    private static final int PAIRS_MAX = 5;
+
     private ConditionText() {}
+
+    /** Of a server or a caller that only measured calls show. */
+    static String calls(ServiceRule rule, List<CallPair> pairs) {
+        return pairs.stream()
+                .sorted(Comparator.comparingDouble(pair -> -pair.usualPerSecond()))
+                .limit(PAIRS_MAX)
+                .map(pair -> String.format(
+                                Locale.ROOT,
+                                "From %s to %s, %.1f calls a second succeed, and usually %.1f.",
+                                pair.caller(),
+                                pair.callee(),
+                                pair.recentPerSecond(),
+                                pair.usualPerSecond())
+                        + switch (rule) {
+                            case ERRORS -> unusual(pair.sum(calls -> calls.getCounts().getFailed()), "failed");
+                            case LATENCY -> unusual(pair.sum(calls -> calls.getCounts().getSlow()), "were very slow");
+                            case ABSENT -> "";
+                        })
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String unusual(double count, String phrase) {
+        return count == 0 ? "" : " Beyond the usual, " + Math.round(count) + " " + phrase + " in the window.";
+    }
 
     static String counts(ServiceRule rule, List<NodeRequests> nodes, ServiceCounts counts, Duration window) {
         String work = counts.jobs ? "jobs" : "requests";

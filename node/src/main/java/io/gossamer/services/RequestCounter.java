@@ -1,5 +1,9 @@
 package io.gossamer.services;
 
+import java.util.OptionalDouble;
+import io.gossamer.proto.CallWindow;
+import io.gossamer.services.calls.JudgedCalls;
+import io.gossamer.services.calls.CallJudge;
 import com.google.protobuf.CodedOutputStream;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthReport;
@@ -38,6 +42,8 @@ public final class RequestCounter {
     /** Leaves room for the rest of a report. */
     private static final int REPORT_BYTES_MAX = 240 << 10;
 
+    private static final int CALLS_BYTES_MIN = 8 << 10;
+
     /** A silent service is reported for this long. */
     private static final long SILENT_MILLIS_MAX = Duration.ofHours(1).toMillis();
 
@@ -60,9 +66,12 @@ public final class RequestCounter {
      * @param baselines those that should be saved now; one without a time is to be deleted
      */
     public record Report(
-            Supplier<List<Requests>> counts, boolean urgent, List<ServiceId> adopted, List<ServiceBaseline> baselines) {
+            Supplier<ServiceHealthReport.Builder> counts,
+            boolean urgent,
+            List<ServiceId> adopted,
+            List<ServiceBaseline> baselines) {
         public List<Requests> requests() {
-            return counts.get();
+            return counts.get().getRequestsList();
         }
     }
 
@@ -72,6 +81,8 @@ public final class RequestCounter {
     private final Clock clock;
     private final Processes processes;
     private final SampledPrograms programs = new SampledPrograms();
+    private final CallJudge judge;
+    private final CallCounter calls;
     private final long stepMillis;
     private final long intervalMillis;
     private final Map<ServiceId, ServiceCounter> services = new HashMap<>();
@@ -93,9 +104,24 @@ public final class RequestCounter {
         this.processes = processes;
         stepMillis = config.get().step().toMillis();
         intervalMillis = config.get().interval().toMillis();
+        judge = new CallJudge(
+                (callee, p95) -> latencyMillis(callee).orElse(SymptomLimits.slowMillis(p95)),
+                (callee, p95) ->
+                        latencyMillis(callee).orElse(SymptomLimits.stalledMillis(SymptomLimits.slowMillis(p95))));
+        calls = new CallCounter(stepMillis);
         steppedMillis = nowMillis();
         savedMillis = steppedMillis;
         intervalEndMillis = steppedMillis + intervalMillis;
+    }
+
+    private OptionalDouble latencyMillis(String service) {
+        Duration set = config.get().thresholds(service).latency();
+        return set.isZero() ? OptionalDouble.empty() : OptionalDouble.of(set.toNanos() / 1e6);
+    }
+
+    /** How often the calls of a pair were not judged because the node has too many. */
+    long unjudged() {
+        return judge.uncounted();
     }
 
     /** Requests that were not counted because the node has too many services. */
@@ -185,6 +211,18 @@ public final class RequestCounter {
 
     public synchronized void addSockets(SocketSample sample) {
         programs.add(sample);
+        judge.addSockets(sample);
+    }
+
+    /** Returns what it has made of them, for the search for causes. */
+    public synchronized List<JudgedCalls> addCalls(CallWindow window) {
+        List<JudgedCalls> judged = judge.judge(window);
+        calls.add(judged, nowMillis());
+        return judged;
+    }
+
+    synchronized boolean hasCalls() {
+        return !calls.isEmpty();
     }
 
     private void noteTooLate(long nowMillis) {
@@ -232,12 +270,14 @@ public final class RequestCounter {
 
     /** The services that this node has a baseline of. */
     synchronized List<ServiceId> known() {
-        return List.copyOf(services.keySet());
+        return Stream.concat(services.keySet().stream(), calls.known().stream()).distinct().toList();
     }
 
     /** Forgets all about a service. */
     public synchronized void retire(ServiceId id) {
         forget(id);
+        judge.retire(id.name());
+        calls.retire(id.name());
         Set<OperationBaseline> own = new HashSet<>();
         operations.forEach((operation, baseline) -> {
             if (operation.service().equals(id)) {
@@ -275,6 +315,7 @@ public final class RequestCounter {
         boolean urgent = newService;
         newService = false;
         ServiceAlertConfig settings = config.get();
+        urgent |= calls.advance(settings, nowMillis, unixMillis);
         for (ServiceCounter service : services.values()) {
             if (blind) {
                 service.traffic.markBlind(nowMillis);
@@ -286,7 +327,23 @@ public final class RequestCounter {
             }
         }
         List<ServiceId> adopted = nowMillis >= intervalEndMillis ? endInterval(nowMillis, unixMillis) : List.of();
-        return new Report(this::describe, urgent, adopted, takeUnsaved());
+        return new Report(this::report, urgent, adopted, takeUnsaved());
+    }
+
+    /** Calls get the room that requests leave. */
+    private synchronized ServiceHealthReport.Builder report() {
+        ServiceHealthReport.Builder report =
+                ServiceHealthReport.newBuilder().setStepMillis((int) stepMillis).addAllRequests(describe());
+        int bytes = report.getRequestsList().stream().mapToInt(RequestCounter::bytes).sum();
+        for (ServiceHealthReport.Calls pair : calls.describe(nowMillis())) {
+            bytes += CodedOutputStream.computeMessageSize(ServiceHealthReport.CALLS_FIELD_NUMBER, pair);
+            if (bytes <= REPORT_BYTES_MAX + CALLS_BYTES_MIN) {
+                report.addCalls(pair);
+            } else {
+                unreported.incrementAndGet();
+            }
+        }
+        return report;
     }
 
     /** Services in trouble go first. If room is short, healthy ones lose their slots before any is left out. */

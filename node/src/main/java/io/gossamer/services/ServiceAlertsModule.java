@@ -1,5 +1,7 @@
 package io.gossamer.services;
 
+import io.gossamer.proto.CallWindow;
+import io.gossamer.services.calls.JudgedCalls;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.gossamer.alerting.rule.DetectorRegistry;
@@ -64,6 +66,7 @@ public final class ServiceAlertsModule implements NodeModule {
     private final RequestCounter counter;
     private final ServiceMonitor monitor;
     private final Retirement retirement;
+    private final Topic<List<JudgedCalls>> judgedCalls = new Topic<>("judged calls");
     private final LinkAlertImpact impact = new LinkAlertImpact();
 
     /** Reading traces can wait for a dead node, so it has a thread of its own and delays no alert. */
@@ -92,6 +95,7 @@ public final class ServiceAlertsModule implements NodeModule {
             TelemetryModule telemetry,
             Topic<List<LoggedRequest>> loggedRequests,
             Topic<SocketSample> sockets,
+            Topic<CallWindow> calls,
             StoreQueries queries) {
         this.context = context;
         this.membership = membership;
@@ -110,6 +114,7 @@ public final class ServiceAlertsModule implements NodeModule {
         toLeader = membership.relays().declare(ServiceHealthGrpc.getReportServiceHealthMethod());
         loggedRequests.subscribe(counter::addLogged);
         sockets.subscribe(counter::addSockets);
+        calls.subscribe(window -> judgedCalls.publish(counter.addCalls(window)));
         faultyLinks = new FaultyLinks(membership.directory(), queries, traces -> telemetry.keep(traces, "link"));
         links.windows()
                 .subscribe(closed -> faultyLinks.observe(closed, context.clock().wallMillis()));
@@ -119,6 +124,11 @@ public final class ServiceAlertsModule implements NodeModule {
     /** The symptoms, which only the leader has. */
     public ServiceMonitor monitor() {
         return monitor;
+    }
+
+    /** This node's calls, compared with their past. Published on the thread that reads them. */
+    public Topic<List<JudgedCalls>> judgedCalls() {
+        return judgedCalls;
     }
 
     private ServiceAlertConfig config() {
@@ -152,6 +162,12 @@ public final class ServiceAlertsModule implements NodeModule {
                         "requests were stored, but service alerts are blind to them",
                         "check the senders' clocks and queues, unless you are importing old traces",
                         counter::tooLate);
+        registry.limits()
+                .watch(
+                        "500 pairs of a caller and a callee on a node",
+                        "windows of a pair's calls were not checked for alerts",
+                        "exclude ports from the observer of calls",
+                        counter::unjudged);
         rules.annotateWith(impact);
         rules.annotateWith(monitor.hostedServices());
         prepareRules(config()).run();
@@ -175,7 +191,7 @@ public final class ServiceAlertsModule implements NodeModule {
 
     private void repeat(Duration period, String name, WorkerPool worker, AtomicBoolean busy, Runnable task) {
         context.scheduler().every(period, name, () -> {
-            if ((telemetry.isUsed() || !monitor.isIdle()) && busy.compareAndSet(false, true)) {
+            if ((telemetry.isUsed() || counter.hasCalls() || !monitor.isIdle()) && busy.compareAndSet(false, true)) {
                 worker.execute(() -> {
                     try {
                         task.run();
@@ -199,21 +215,26 @@ public final class ServiceAlertsModule implements NodeModule {
     }
 
     private void countAndEvaluate() {
-        store().ifPresent(this::report);
+        Optional<TraceStore> store = store();
+        if (store.isPresent() || counter.hasCalls()) {
+            report(store);
+        }
         monitor.evaluate();
     }
 
-    private void report(TraceStore store) {
-        if (!restored) {
+    /** Calls need no store, so they are reported even from a host whose disk has failed. */
+    private void report(Optional<TraceStore> store) {
+        if (!restored && store.isPresent()) {
             restored = true;
             try {
-                counter.restore(BaselineStore.load(store));
+                counter.restore(BaselineStore.load(store.get()));
             } catch (StorageException failed) {
                 LOG.warn("Failed to read the services' baselines; they will be learned again: {}", failed.getMessage());
             }
         }
-        RequestCounter.Report counts =
-                counter.step(store.shortage().isEmpty() && !store.hasFailed() && !telemetry.isShedding());
+        RequestCounter.Report counts = counter.step(
+                store.filter(open -> open.shortage().isEmpty() && !open.hasFailed()).isPresent()
+                        && !telemetry.isShedding());
         RaftSummary raft = replication.raft().getSummary();
         long now = context.clock().monotonicNanos();
         if (counts.urgent()
@@ -221,13 +242,12 @@ public final class ServiceAlertsModule implements NodeModule {
                 || !raft.getLeader().getId().equals(reportedTo)) {
             reportDueNanos = now + interval.minus(step.dividedBy(4)).toNanos();
             reportedTo = raft.getLeader().getId();
-            ServiceHealthReport report = ServiceHealthReport.newBuilder()
+            ServiceHealthReport report = counts.counts()
+                    .get()
                     .setNode(ByteString.copyFrom(context.self().bytes()))
-                    .setStepMillis((int) step.toMillis())
-                    .addAllRequests(counts.requests())
                     .addAllImpacts(impacts)
                     .build();
-            if (report.getRequestsCount() + report.getImpactsCount() > 0) {
+            if (report.getRequestsCount() + report.getImpactsCount() + report.getCallsCount() > 0) {
                 send(report);
             }
         }
@@ -238,7 +258,7 @@ public final class ServiceAlertsModule implements NodeModule {
                         "After a day without recovery, the present level of " + service.name()
                                 + " was adopted as usual",
                         service.labels()));
-        save(store, counts.baselines());
+        store.ifPresent(open -> save(open, counts.baselines()));
     }
 
     private static void save(TraceStore store, List<ServiceBaseline> baselines) {

@@ -1,5 +1,6 @@
 package io.gossamer.services;
 
+import io.gossamer.services.calls.JudgedCalls;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Requests;
@@ -33,6 +34,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private static final int SET_UP_STEPS = 150;
 
     private static final int QUEUES_MAX = 8;
+    private static final int PROGRAMS_MAX = 4;
     private static final int SLOW_OPERATIONS_MAX = 16;
     private static final int REQUEST_TIMEOUT = 408;
 
@@ -76,6 +78,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private final Deque<Example> slowExamples = new ArrayDeque<>(0);
     private final Set<OperationBaseline> slowOperations = new LinkedHashSet<>(0);
     private final Map<String, Long> producedMillis = new HashMap<>(0);
+    private final Set<String> programs = new LinkedHashSet<>(0);
     private final FailingOperations failingOperations = new FailingOperations();
     private final Refusals abandoned = new Refusals();
     private final Rejections rejections;
@@ -248,6 +251,9 @@ final class ServiceCounter implements ShareEvidence.Counts {
             OperationBaseline operation,
             ServiceAlertConfig.Thresholds thresholds,
             long nowMillis) {
+        if (!logged.program().isEmpty() && programs.size() < PROGRAMS_MAX) {
+            programs.add(logged.program());
+        }
         if (logged.job().isPresent()) {
             logsJobs = true;
             unfinishedJobs.add(logged.job().get(), nowMillis);
@@ -276,6 +282,35 @@ final class ServiceCounter implements ShareEvidence.Counts {
                         0),
                 thresholds,
                 nowMillis);
+    }
+
+    /** Adds a window of one pair's calls, which have been compared with their own past already. */
+    void addCalls(JudgedCalls calls, long nowMillis) {
+        moveTo(nowMillis);
+        int failed = calls.failures().count();
+        int stalled = calls.delays().stalled();
+        int count = Math.max(calls.succeeded() + failed + calls.delays().hanging(), stalled);
+        add(Field.COUNT, count);
+        add(Field.SPANS, (int) Math.ceil(count * calls.watchedShare()));
+        add(Field.UNTIMED, count - Math.min(count, calls.delays().timed()));
+        add(Field.FAILED, failed);
+        add(Field.SLOW, stalled);
+        add(Field.STALLED, stalled);
+        if (failed > 0) {
+            failures.noteBad();
+        }
+        if (stalled > 0) {
+            slowness.noteBad();
+            stalls.noteBad();
+            int leadMillis = (int) Math.min(SymptomLimits.WINDOW_STEPS * stepMillis, calls.delays().millis());
+            // A call that goes on waiting is counted in each step, and began before the first of them.
+            steps.add(Field.LEAD_MILLIS, 0, steps.sum(Field.STALLED) > stalled ? 0 : leadMillis);
+        }
+    }
+
+    private void add(Field field, int amount) {
+        steps.add(field, 0, amount);
+        slots.add(field, 0, amount);
     }
 
     /** Notes a request or message that came from outside the service. */
@@ -466,6 +501,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
                 .setUsualCount((float) failures.usual().count())
                 .setUsualFailed((float) failures.usual().bad())
                 .setUsualStalled((float) usualStalled())
+                .addAllPrograms(programs)
                 .setEntry(2 * roots > served)
                 .setConsumes(2 * messages > served ? consumes : "")
                 .setIdleMillis(saturated(traffic.idleMillis(nowMillis)))

@@ -52,6 +52,7 @@ public final class ServiceMonitor {
     private volatile Map<String, Assessment> assessments = Map.of();
 
     private Map<ServiceId, List<NodeRequests>> counted = Map.of();
+    private List<CallPair> called = List.of();
     private volatile List<Symptom> symptoms = List.of();
     private volatile Set<String> sites = Set.of();
     private volatile Map<String, String> links = Map.of();
@@ -131,7 +132,8 @@ public final class ServiceMonitor {
                 .entrySet()
                 .removeIf(retired -> now - retired.getValue() > RETIRED_NANOS
                         || byService.getOrDefault(retired.getKey(), List.of()).stream()
-                                .anyMatch(node -> node.idleMillis() < (now - retired.getValue()) / 1_000_000));
+                                .anyMatch(node -> node.idleMillis() < (now - retired.getValue()) / 1_000_000)
+                        || isCalledAgain(retired.getKey().name(), now - retired.getValue(), settings));
         for (ServiceId id : retiredNanos.keySet()) {
             byService.remove(id);
             Stream.of(ServiceRule.values())
@@ -148,8 +150,14 @@ public final class ServiceMonitor {
                                 : counts.assess(rule, subject, unixMillis));
             }
         });
+        CallAssessments calls = new CallAssessments();
+        new TreeMap<>(received)
+                .forEach((node, each) -> calls.add(node, each.report(), (now - each.atNanos()) / 1_000_000));
+        calls.assess(byService.values(), settings, id -> assessments.get(id) instanceof Assessment.Troubled, unixMillis)
+                .forEach((id, assessment) -> found.merge(id, assessment, ServiceMonitor::withCalls));
         assessments = found;
         counted = byService;
+        called = calls.pairs();
         sites = byService.entrySet().stream()
                 .filter(service -> service.getValue().stream()
                         .anyMatch(node ->
@@ -160,6 +168,25 @@ public final class ServiceMonitor {
                 .flatMap(each ->
                         each instanceof Assessment.Troubled troubled ? Stream.of(troubled.symptom()) : Stream.empty())
                 .toList();
+    }
+
+    /** Nodes forget the pairs of a retired service, so any that is reported a window later has been established anew. */
+    private boolean isCalledAgain(String name, long retiredNanos, ServiceAlertConfig settings) {
+        return retiredNanos > settings.window().toNanos()
+                && called.stream()
+                        .anyMatch(pair -> (pair.callee().equals(name) || pair.caller().equals(name))
+                                && pair.recentPerSecond() > 0);
+    }
+
+    /** Calls add the trouble that logs and spans do not show, but are no proof that theirs is over. */
+    private static Assessment withCalls(Assessment counted, Assessment calls) {
+        if (counted instanceof Assessment.Retired
+ || (counted instanceof Assessment.Troubled troubled && troubled.symptom().ripe())) {
+            return counted;
+        }
+        return calls instanceof Assessment.Troubled || calls instanceof Assessment.Recovering
+                ? CallSymptoms.worse(counted, calls)
+                : counted;
     }
 
     /** A few requests do not end an absence, nor make it less severe. */
@@ -184,12 +211,28 @@ public final class ServiceMonitor {
                         .setVerdict(ConditionText.verdict(
                                 rule, assessment(rule, id.key()), config.get().window()))
                         .build())));
+        for (ServiceRule rule : ServiceRule.values()) {
+            List<CallPair> own = called.stream()
+                    .filter(pair -> name.equals(rule == ServiceRule.ABSENT ? pair.caller() : pair.callee()))
+                    .toList();
+            if (!own.isEmpty() && counted.keySet().stream().noneMatch(id -> id.name().equals(name))) {
+                conditions.add(ExplainPagingReply.Condition.newBuilder()
+                        .setService(name)
+                        .setRule(rule.ruleName)
+                        .setCounts(ConditionText.calls(rule, own))
+                        .setVerdict(ConditionText.verdict(
+                                rule,
+                                assessment(rule, ServiceId.of(name).key()),
+                                config.get().window()))
+                        .build());
+            }
+        }
         return conditions;
     }
 
     /** The names of the services that are counted. */
     synchronized List<String> names() {
-        return counted.keySet().stream().map(ServiceId::name).distinct().toList();
+        return Stream.concat(counted.keySet().stream().map(ServiceId::name), called.stream().map(CallPair::callee)).distinct().toList();
     }
 
     /** The symptoms of the latest evaluation. */

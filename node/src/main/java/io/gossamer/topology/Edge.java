@@ -15,6 +15,8 @@ public record Edge(Entity from, Kind kind, Entity to, long lastMillis) {
         LISTENS_ON,
         /** To an endpoint, a service or a dependency. It starts at a host if the calling program is unknown. */
         CALLS,
+        /** From a service to a caller at which its calls are seen to be in trouble. The search for a cause begins there too. */
+        MEASURED_AT,
         /** From an address or a name, as an endpoint without a port, to a host or a container. Also from a dependency to its endpoint or product. */
         RESOLVES_TO
     }

@@ -1,5 +1,6 @@
 package io.gossamer.topology;
 
+import java.util.function.Predicate;
 import io.gossamer.proto.TopologyPart;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +22,10 @@ public final class Facts {
 
     public void add(Observation observation) {
         observations.add(observation);
+    }
+
+    public void removeIf(Predicate<Observation> unwanted) {
+        observations.removeIf(unwanted);
     }
 
     public void addAll(Facts other) {

@@ -66,7 +66,7 @@ public record Observation(
         HOLDS,
         /** This many bytes to the address wait for the network. */
         BACKED_UP,
-        /** This many connections to the endpoint wait for a reply. */
+        /** This many connections to the endpoint wait for a reply. If that was measured, the quotation completes "ENDPOINT …". */
         WAITS,
         /** It has not answered the requests on this many connections. */
         OWES,
@@ -78,7 +78,15 @@ public record Observation(
         UNANSWERED,
         /** Open connections to the endpoint have had to send packets again in this many of the latest samples. */
         RESENDS,
-        /** A message: a connection could not be opened. */
+        /** The endpoint has failed this many of its calls or handshakes. The quotation completes "ENDPOINT …". */
+        TURNED_AWAY,
+        /** The same with an error that the caller may have brought on itself. */
+        REJECTED,
+        /** The same with a status that gives no reason. */
+        BAD_STATUS,
+        /** Its steady calls to the endpoint have fallen to this many a second, without failing. */
+        CALLS_STOPPED,
+        /** A message, or measured calls: a connection could not be opened. */
         REFUSED,
         /** A message: a name does not resolve. */
         UNRESOLVED,
@@ -143,6 +151,11 @@ public record Observation(
 
     public boolean is(Kind... kinds) {
         return List.of(kinds).contains(kind);
+    }
+
+    /** Whether it is of measured calls, and its quotation says what their server does. */
+    public boolean describesCallee() {
+        return is(Kind.TURNED_AWAY, Kind.REJECTED, Kind.BAD_STATUS, Kind.WAITS) && !quotation.isEmpty();
     }
 
     /** Whether it quotes what a program said. */

@@ -83,7 +83,7 @@ public final class Topology {
                             .add(edge);
                 }
             }
-        } else if (from.isService()) {
+        } else if (from.isService() && edge.kind() != Edge.Kind.MEASURED_AT) {
             serviceAddresses.addService(from.name());
         }
     }
@@ -482,9 +482,27 @@ public final class Topology {
         };
     }
 
+    /** Where the trouble of an entity shows: at its instances, and at the callers that measure it. */
+    public List<Entity> starts(Entity entity) {
+        List<Entity> callers = entity.isService() ? ends(Entity.service(entity.name()), Edge.Kind.MEASURED_AT) : List.of();
+        return Stream.concat(
+                        resolve(entity).stream().filter(own -> callers.isEmpty() || !own.equals(entity)),
+                        callers.stream())
+                .distinct()
+                .toList();
+    }
+
     /** The entity's instances, and everything that their requests can reach. */
     public Set<Entity> reach(Entity start) {
-        Set<Entity> seen = new LinkedHashSet<>(resolve(start));
+        Set<Entity> seen = new LinkedHashSet<>(starts(start));
+        if (start.isService()) {
+            // A caller outside the mesh has no calls but those that fail.
+            starts(start).stream()
+                    .flatMap(caller -> about(caller).stream())
+                    .filter(each -> each.entity().is(Entity.Kind.DEPENDENCY) && !each.is(Observation.Kind.CHARGED))
+                    .flatMap(each -> each.pointsAt().stream())
+                    .forEach(callee -> seen.addAll(resolve(callee)));
+        }
         Deque<Entity> open = new ArrayDeque<>(seen);
         while (!open.isEmpty()) {
             calledBy(open.remove()).stream().filter(seen::add).forEach(open::add);

@@ -16,7 +16,6 @@ import io.gossamer.proto.Change;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.ProbeWindow;
-import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.WorkloadSample;
 import io.gossamer.services.Processes;
 import io.gossamer.services.RequestCounter;
@@ -125,6 +124,8 @@ final class ReplayedNode implements AutoCloseable {
         if (frame.hasSockets()) {
             sources.sockets.add(frame.getSockets());
             counter.addSockets(frame.getSockets());
+        } else if (frame.hasCalls()) {
+            sources.calls.add(counter.addCalls(frame.getCalls()), clock.wallMillis());
         } else if (frame.hasLink()) {
             links.add(frame.getLink());
             sources.links.add(frame.getLink());
@@ -246,10 +247,7 @@ final class ReplayedNode implements AutoCloseable {
             reportDueMillis = clock.wallMillis() + config.interval().toMillis();
             leader.receive(
                     id,
-                    ServiceHealthReport.newBuilder()
-                            .setStepMillis((int) config.step().toMillis())
-                            .addAllRequests(counts.requests())
-                            .build());
+                    counts.counts().get().build());
         }
     }
 

@@ -109,6 +109,11 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
     private String condition() {
         Observation proof = fault.proof();
         String subject = subject();
+        if (proof.describesCallee()) {
+            return scene.topology.resolve(pointedAt()).contains(fault.culprit())
+                    ? subject + " " + proof.quotation()
+                    : subject + " is turned away: " + sentence(proof);
+        }
         return switch (fault.mechanism()) {
             case LOST -> subject + " is unreachable";
             case STOPPED ->
@@ -281,6 +286,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                         fault.trail().stream(),
                         words().filter(said -> !fault.is(Mechanism.FAILING)).stream(),
                         scene.all(Entity.host(culprit.node()), Kind.SHORTAGE),
+                        scene.all(culprit, Kind.CALLS_STOPPED),
                         fault.path().stream().flatMap(entity -> scene.all(entity, Kind.FAILING)))
                 .flatMap(each -> each)
                 .map(each -> CauseSuspect.Evidence.newBuilder()
@@ -312,7 +318,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case SURGE -> "load";
             case CHANGED -> "change";
             case STEP -> "series";
-            default -> observation.isMessage() ? "logs" : "sockets";
+            default -> observation.isMessage() ? "logs" : observation.describesCallee() || observation.is(Kind.CALLS_STOPPED) ? "calls" : "sockets";
         };
     }
 
@@ -322,7 +328,19 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
 
     private String sentence(Observation seen, String name) {
         String other = seen.pointsAt().map(this::name).orElse("");
+        if (seen.describesCallee()) {
+            return other + " " + seen.quotation();
+        }
+        if (seen.is(Kind.REFUSED, Kind.UNRESOLVED) && !seen.isMessage()) {
+            return name + (seen.is(Kind.REFUSED) ? " had " + connections(seen) + " to " + other + " refused" : " cannot resolve " + other);
+        }
         return switch (seen.kind()) {
+            case TURNED_AWAY, REJECTED, BAD_STATUS -> other + " fails the calls of " + name;
+            case CALLS_STOPPED ->
+                String.format(
+                        Locale.ROOT,
+                        "%s makes %.1f calls a second to %s, usually %.1f",
+                        name, seen.value(), other, seen.usual());
             case HOGS -> name + " uses " + Phrases.percent(Math.min(1, seen.value())) + " of its host's CPU";
             case LOOKS_UP -> name + " waits for the replies of " + other + " to its lookups";
             case LOST, SHORTAGE, DEGRADED, CRASHED, CHANGED, CHARGED, NAMED -> seen.quotation();

@@ -146,6 +146,9 @@ public final class Phrases {
 
     /** What users lose by a symptom, such as "80% of requests to shop fail". */
     public static String loss(Symptom symptom) {
+        if (!symptom.details().getLostCalls().isEmpty()) {
+            return symptom.details().getLostCalls();
+        }
         boolean jobs = symptom.details().getJobs();
         if (symptom.rule() == ServiceRule.ABSENT) {
             return symptom.subject()

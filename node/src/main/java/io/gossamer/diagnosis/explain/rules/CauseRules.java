@@ -9,6 +9,7 @@ public final class CauseRules {
             new OwnTrouble(),
             new WaitsFor(),
             new CannotConnect(),
+            new FailedCalls(),
             new NameLookup(),
             new QuotesCallee(),
             new SendQueue(),

@@ -34,7 +34,7 @@ public record Fault(
 
     /** One waiting connection may be a long poll or a heartbeat. */
     boolean isOneWait() {
-        return is(Mechanism.NO_ANSWER) && !proof.isMessage() && proof.value() < 2;
+        return is(Mechanism.NO_ANSWER) && proof.quotation().isEmpty() && proof.value() < 2;
     }
 
     /** The observations that lead along the path, the deepest first. */

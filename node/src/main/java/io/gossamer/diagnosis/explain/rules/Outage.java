@@ -32,7 +32,7 @@ final class Outage implements EntityRule {
                                         Kind.TIMEOUT,
                                         Kind.KEEPS_OPEN,
                                         Kind.UNANSWERED,
-                                        Kind.REFUSED,
+                                        Kind.REFUSED, Kind.TURNED_AWAY,
                                         Kind.LOOKS_UP,
                                         Kind.ERROR,
                                         Kind.LIMIT,

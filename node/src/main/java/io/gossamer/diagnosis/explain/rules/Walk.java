@@ -32,7 +32,7 @@ public final class Walk {
     /** The faults that could explain the scene's symptom, the best first. */
     public static List<Fault> faults(Scene scene, List<Rule> rules) {
         Walk walk = new Walk(scene, rules);
-        List<Fault> reached = best(scene.topology.resolve(scene.complaint.entity()).stream()
+        List<Fault> reached = best(scene.topology.starts(scene.complaint.entity()).stream()
                 .flatMap(entity -> walk.explain(entity, 0).stream()));
         // A review that doubts the best fault must not promote its victims.
         List<Fault> reviewed = new ArrayList<>();

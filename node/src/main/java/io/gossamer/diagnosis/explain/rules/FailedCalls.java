@@ -1,0 +1,54 @@
+package io.gossamer.diagnosis.explain.rules;
+
+import io.gossamer.diagnosis.explain.ErrorMeaning;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Observation.Kind;
+import java.util.stream.Stream;
+
+/** Follows calls that were seen to fail: by an error in the reply, in a handshake, or by a connection that the server closed. */
+final class FailedCalls implements EntityRule {
+    @Override
+    public String statement() {
+        return "A server that fails its calls is at fault, unless it only rejects a caller that has just changed.";
+    }
+
+    @Override
+    public Stream<? extends Finding> find(Entity entity, Scene scene) {
+        return scene.pointers(entity, Kind.TURNED_AWAY, Kind.REJECTED, Kind.BAD_STATUS)
+                .map(pointer -> {
+                    Fault shown = pointer.fault(mechanism(pointer.seen()));
+                    if (pointer.seen().is(Kind.REJECTED)
+                            && scene.trigger(entity).isPresent()
+                            && scene.trigger(pointer.callee()).isEmpty()) {
+                        return pointer.to(shown.blaming(entity));
+                    }
+                    // The server's log tells more only if it names something that is behind the reply.
+                    return pointer.to(
+                            shown,
+                            deeper -> !shown.convinces()
+                                    ? !deeper.is(Mechanism.FAILING) || deeper.path().size() > 1
+                                    : deeper.convinces()
+                                            && !deeper.is(Mechanism.CHANGED)
+                                            && (!isQuotation(pointer.seen())
+                                                    || !deeper.is(Mechanism.ERROR)
+                                                    || deeper.path().size() > 1));
+                });
+    }
+
+    private static boolean isQuotation(Observation seen) {
+        return seen.quotation().endsWith("\"");
+    }
+
+    private static Mechanism mechanism(Observation seen) {
+        if (seen.is(Kind.BAD_STATUS)) {
+            return Mechanism.FAILING;
+        }
+        if (!isQuotation(seen) && seen.quotation().contains("certificate")) {
+            return Mechanism.CERTIFICATE;
+        }
+        return ErrorMeaning.isAny(seen.quotation(), ErrorMeaning.MEMORY, ErrorMeaning.LIMIT)
+                ? Mechanism.LIMIT
+                : Mechanism.ERROR;
+    }
+}

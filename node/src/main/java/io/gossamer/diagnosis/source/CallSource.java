@@ -1,0 +1,224 @@
+package io.gossamer.diagnosis.source;
+
+import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.proto.CallFailures;
+import io.gossamer.proto.CallParty;
+import io.gossamer.proto.CallWindow;
+import io.gossamer.services.calls.CallJudge;
+import io.gossamer.services.calls.CallLimits;
+import io.gossamer.services.calls.FailureText;
+import io.gossamer.services.calls.JudgedCalls;
+import io.gossamer.topology.Edge;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Product;
+import io.gossamer.topology.Source;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Observes from measured calls who calls whom, and how each pair's calls fail, wait or have stopped. Thread-safe. */
+public final class CallSource implements Source {
+    private static final int ENTRIES_MAX = 4 * CallLimits.PAIRS_MAX;
+
+    /** A run of trouble ends after this time without any, or after half of its own length. */
+    private static final long PAUSE_MILLIS = 30_000;
+
+    /** Fewer windows, or a smaller share of the calls, may be chance. */
+    private static final int WINDOWS_MIN = 2;
+
+    private static final double SLOWER_SHARE_MIN = 0.1;
+
+    private static final long STALE_MILLIS = 10_000;
+
+    private record Call(Entity caller, Entity callee) {}
+
+    private record Trouble(Call call, Kind kind) {}
+
+    /** @param service whose symptom it would raise */
+    private record Run(Observation seen, String service, int windows) {}
+
+    private final String node;
+    private final Map<Call, Long> callsMillis = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Entity, String> outsideNames = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Trouble, Run> runs = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The endpoints whose waits the latest window could tell. */
+    private Set<Entity> measured = Set.of();
+
+    private long latestMillis;
+
+    public CallSource(String node) {
+        this.node = node;
+    }
+
+    public synchronized void add(List<JudgedCalls> window, long nowMillis) {
+        Set<Entity> timed = new HashSet<>();
+        Set<Entity> untimed = new HashSet<>();
+        for (JudgedCalls calls : window) {
+            for (CallWindow.Pair row : calls.rows()) {
+                Call call = new Call(caller(row.getCaller()), endpoint(row.getCallee()));
+                if (row.getCounts().getSucceeded() + row.getCounts().getOpen() > 0) {
+                    callsMillis.put(call, nowMillis);
+                }
+                if (row.getCallee().getKind() == CallParty.Kind.OUTSIDE
+                        && !row.getCallee().getName().contains(":")) {
+                    outsideNames.put(call.callee(), row.getCallee().getName());
+                }
+                (calls.delays().usualMillis() > 0 && calls.watchedShare() == 1 ? timed : untimed).add(call.callee());
+            }
+            addFailures(calls, nowMillis);
+            addDelays(calls, nowMillis);
+            calls.stop().ifPresent(stop -> addStop(calls, stop, nowMillis));
+        }
+        timed.removeAll(untimed);
+        measured = timed;
+        latestMillis = nowMillis;
+        callsMillis.values().removeIf(millis -> callsMillis.size() > ENTRIES_MAX || nowMillis - millis > Inquiry.HISTORY_MILLIS);
+        outsideNames.values().removeIf(name -> outsideNames.size() > ENTRIES_MAX);
+        runs.values().removeIf(run -> runs.size() > ENTRIES_MAX || isOver(run.seen(), nowMillis));
+    }
+
+    private static boolean isOver(Observation run, long nowMillis) {
+        return nowMillis - run.lastMillis() > Math.max(PAUSE_MILLIS, Math.min(4 * PAUSE_MILLIS, (run.lastMillis() - run.onsetMillis()) / 2));
+    }
+
+    private Entity caller(CallParty party) {
+        return switch (party.getKind()) {
+            case PROGRAM -> Entity.instance(party.getNode(), party.getProgram());
+            case HOST -> Entity.host(party.getNode());
+            default -> Entity.dependency("clients outside the mesh");
+        };
+    }
+
+    private Entity endpoint(CallParty party) {
+        return Entity.endpoint(node, party.getAddress(), party.getPort());
+    }
+
+    private void addFailures(JudgedCalls calls, long nowMillis) {
+        if (calls.failures().commonest().isEmpty()) {
+            return;
+        }
+        CallFailures failures = calls.failures().commonest().get();
+        boolean lookup = calls.habit().protocol().equals("dns");
+        Kind kind =
+                switch (failures.getKind()) {
+                    case REFUSED -> lookup ? Kind.LOOKS_UP : Kind.REFUSED;
+                    case UNREACHABLE -> lookup ? Kind.LOOKS_UP : Kind.UNANSWERED;
+                    case ABANDONED -> Kind.WAITS;
+                    default ->
+                        lookup && !failures.getOperation().isEmpty()
+                                ? Kind.UNRESOLVED
+                                : FailureText.isBareStatus(failures)
+                                        ? Kind.BAD_STATUS
+                                        : failures.getKind() == CallFailures.Kind.REJECTED
+                                                ? Kind.REJECTED
+                                                : Kind.TURNED_AWAY;
+                };
+        Entity callee = kind == Kind.UNRESOLVED
+                ? Entity.endpoint(node, failures.getOperation(), 0)
+                : endpoint(calls.callee());
+        boolean worded = List.of(Kind.WAITS, Kind.BAD_STATUS, Kind.REJECTED, Kind.TURNED_AWAY)
+                .contains(kind);
+        extend(
+                calls,
+                callee,
+                kind,
+                worded ? FailureText.of(failures, CallJudge.nameOf(calls.caller()), calls.habit().protocol()) : "",
+                failures.getCount(),
+                nowMillis);
+    }
+
+    private void addDelays(JudgedCalls calls, long nowMillis) {
+        JudgedCalls.Delays delays = calls.delays();
+        if (delays.slower() == 0 || delays.slower() < SLOWER_SHARE_MIN * delays.timed()) {
+            return;
+        }
+        String caller = CallJudge.nameOf(calls.caller());
+        String text = 2 * delays.hanging() > delays.stalled()
+                ? "has not answered " + delays.hanging() + (delays.hanging() == 1 ? " call" : " calls") + " of " + caller
+                : "takes " + Phrases.time(delays.millis()) + " to answer " + caller + ", usually "
+                        + Phrases.time(delays.usualMillis());
+        extend(
+                calls,
+                endpoint(calls.callee()),
+                delays.unacknowledged() ? Kind.UNANSWERED : Kind.WAITS,
+                delays.unacknowledged() ? "" : text,
+                delays.slower(),
+                nowMillis);
+    }
+
+    private void addStop(JudgedCalls calls, JudgedCalls.Stop stop, long nowMillis) {
+        Call call = new Call(caller(calls.caller()), endpoint(calls.callee()));
+        runs.put(
+                new Trouble(call, Kind.CALLS_STOPPED),
+                new Run(
+                        Observation.of(call.caller(), Kind.CALLS_STOPPED, nowMillis - stop.lastedMillis(), nowMillis)
+                                .measuring(
+                                        calls.habit().recentPerSecond(),
+                                        calls.habit().usualPerSecond())
+                                .pointingAt(call.callee()),
+                        CallJudge.nameOf(calls.caller()),
+                        WINDOWS_MIN));
+    }
+
+    private void extend(JudgedCalls calls, Entity callee, Kind kind, String text, int count, long nowMillis) {
+        Call call = new Call(caller(calls.caller()), callee);
+        Observation seen = Observation.of(call.caller(), kind, nowMillis, nowMillis)
+                .measuring(count, 0)
+                .quoting(text)
+                .pointingAt(callee);
+        boolean gauge = kind == Kind.WAITS || kind == Kind.UNANSWERED;
+        runs.merge(
+                new Trouble(call, kind),
+                new Run(seen, calls.callee().getName(), 1),
+                (before, now) -> new Run(
+                        new Observation(
+                                seen.entity(),
+                                kind,
+                                before.seen().onsetMillis(),
+                                nowMillis,
+                                gauge ? count : count + before.seen().value(),
+                                0,
+                                seen.quotation(),
+                                seen.pointsAt()),
+                        now.service(),
+                        before.windows() + 1));
+    }
+
+    @Override
+    public synchronized void observe(Inquiry inquiry, Facts facts) {
+        callsMillis.forEach((call, millis) -> {
+            // All programs share a name server, which does not make them one application.
+            if (call.callee().port() != Product.DNS_PORT && !call.caller().is(Entity.Kind.DEPENDENCY)) {
+                facts.add(call.caller(), Edge.Kind.CALLS, call.callee(), millis);
+            }
+        });
+        runs.forEach((trouble, run) -> {
+            if (run.windows() < WINDOWS_MIN || isOver(run.seen(), inquiry.nowMillis())) {
+                return;
+            }
+            Call call = trouble.call();
+            facts.add(run.seen());
+            facts.add(Entity.service(run.service()), Edge.Kind.MEASURED_AT, call.caller(), run.seen().lastMillis());
+            String name = outsideNames.get(call.callee());
+            if (name != null) {
+                facts.add(Observation.of(call.callee(), Kind.NAMED, 0, inquiry.nowMillis())
+                        .quoting(name));
+            }
+        });
+    }
+
+    /** Whether it is the sockets' guess that a call waits, where that is measured. */
+    public synchronized boolean supersedes(Observation seen, long nowMillis) {
+        return seen.is(Kind.WAITS, Kind.KEEPS_OPEN)
+                && seen.quotation().isEmpty()
+                && nowMillis - latestMillis < STALE_MILLIS
+                && seen.pointsAt().filter(measured::contains).isPresent();
+    }
+}

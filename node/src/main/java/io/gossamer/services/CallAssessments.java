@@ -1,0 +1,78 @@
+package io.gossamer.services;
+
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.ServiceHealthReport;
+import io.gossamer.proto.ServiceHealthReport.Calls;
+import io.gossamer.topology.ServiceId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Joins the calls in the nodes' reports, and assesses each callee and caller by its worst pair. One instance serves one evaluation. */
+final class CallAssessments {
+    private final Map<List<String>, CallPair> pairs = new LinkedHashMap<>();
+
+    void add(NodeId node, ServiceHealthReport report, long ageMillis) {
+        for (Calls calls : report.getCallsList()) {
+            String callee = calls.getCounts().getService();
+            CallPair pair = pairs.computeIfAbsent(
+                    List.of(calls.getCaller(), callee),
+                    first -> new CallPair(calls.getCaller(), callee, new ArrayList<>(), new ArrayList<>()));
+            pair.reports().add(calls);
+            pair.nodes().add(new NodeRequests(node, calls.getCounts(), ageMillis, report.getStepMillis()));
+        }
+    }
+
+    List<CallPair> pairs() {
+        return List.copyOf(pairs.values());
+    }
+
+    /**
+     * By {@link Symptom#id}.
+     *
+     * @param wasTroubled whether the last evaluation found the symptom with this id
+     */
+    Map<String, Assessment> assess(
+            Collection<List<NodeRequests>> services,
+            ServiceAlertConfig config,
+            Predicate<String> wasTroubled,
+            long unixMillis) {
+        List<CallPair> all = pairs();
+        Map<String, Assessment> found = new LinkedHashMap<>();
+        if (all.isEmpty()) {
+            return found;
+        }
+        CallSymptoms symptoms = new CallSymptoms(all, services, config, unixMillis);
+        Set<String> troubled = new HashSet<>();
+        for (CallPair pair : all) {
+            for (ServiceRule rule : List.of(ServiceRule.ERRORS, ServiceRule.LATENCY)) {
+                Assessment assessment = symptoms.assess(pair, rule);
+                found.merge(id(rule, pair.callee()), assessment, CallSymptoms::worse);
+                if (assessment instanceof Assessment.Troubled) {
+                    troubled.addAll(List.of(pair.caller(), pair.callee()));
+                }
+            }
+        }
+        for (CallPair pair : all) {
+            String id = id(ServiceRule.ABSENT, pair.caller());
+            boolean before = wasTroubled.test(id);
+            // Calls that fail explain those that stop, and a caller's own requests say more than either.
+            boolean explained = !before
+                    && pair.any(calls -> calls.getStoppedMillis() > 0)
+                    && (troubled.contains(pair.caller()) || troubled.contains(pair.callee()) || symptoms.isMeasured(pair));
+            if (!explained && !pair.any(Calls::getFromOutside)) {
+                found.merge(id, StoppedCalls.assess(pair, all, before, unixMillis), CallSymptoms::worse);
+            }
+        }
+        return found;
+    }
+
+    private static String id(ServiceRule rule, String name) {
+        return Symptom.id(rule.ruleName, ServiceId.of(name).key());
+    }
+}

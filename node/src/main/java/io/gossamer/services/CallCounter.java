@@ -1,0 +1,139 @@
+package io.gossamer.services;
+
+import io.gossamer.services.calls.CallLimits;
+import io.gossamer.proto.CallParty;
+import io.gossamer.proto.ServiceHealthReport.Calls;
+import io.gossamer.services.calls.CallJudge;
+import io.gossamer.services.calls.FailureText;
+import io.gossamer.services.calls.JudgedCalls;
+import io.gossamer.topology.ServiceId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Counts this node's judged calls for each pair as {@link ServiceCounter} does a service's requests, and reports them. Not thread-safe. */
+final class CallCounter {
+    /** What is said of a pair's trouble stays in its reports for this long. */
+    private static final long DESCRIBED_MILLIS = 120_000;
+
+    /** A pair that the observer no longer reports is left out after this time. */
+    private static final long UNSEEN_MILLIS = 60_000;
+
+    private record Key(String caller, String callee) {}
+
+    private static final class Pair {
+        final ServiceCounter counter;
+        JudgedCalls latest;
+        long seenMillis;
+        Optional<JudgedCalls> failed = Optional.empty();
+        long failedMillis;
+        Optional<JudgedCalls> stalled = Optional.empty();
+        long stalledMillis;
+
+        Pair(ServiceCounter counter, JudgedCalls first) {
+            this.counter = counter;
+            latest = first;
+        }
+    }
+
+    private final long stepMillis;
+    private final Map<Key, Pair> pairs = new HashMap<>();
+
+    CallCounter(long stepMillis) {
+        this.stepMillis = stepMillis;
+    }
+
+    boolean isEmpty() {
+        return pairs.isEmpty();
+    }
+
+    void add(List<JudgedCalls> window, long nowMillis) {
+        for (JudgedCalls calls : window) {
+            // A new pair is not judged, but may have taken over the work of another.
+            if (!calls.habit().established() && calls.habit().recentPerSecond() < CallLimits.STEADY_PER_SECOND) {
+                continue;
+            }
+            String callee = calls.callee().getName();
+            Pair pair = pairs.computeIfAbsent(
+                    new Key(CallJudge.nameOf(calls.caller()), callee),
+                    first -> new Pair(new ServiceCounter(ServiceId.of(callee), stepMillis, nowMillis), calls));
+            pair.latest = calls;
+            pair.seenMillis = nowMillis;
+            pair.counter.addCalls(calls, nowMillis);
+            if (calls.failures().count() > 0) {
+                pair.failed = Optional.of(calls);
+                pair.failedMillis = nowMillis;
+            }
+            if (calls.delays().stalled() > 0) {
+                pair.stalled = Optional.of(calls);
+                pair.stalledMillis = nowMillis;
+            }
+        }
+    }
+
+    /** Returns whether the leader should hear of a pair at once. */
+    boolean advance(ServiceAlertConfig config, long nowMillis, long unixMillis) {
+        pairs.values().removeIf(pair -> nowMillis - pair.seenMillis > UNSEEN_MILLIS);
+        boolean urgent = false;
+        for (Pair pair : pairs.values()) {
+            urgent |= pair.counter.advance(config, Processes.UNKNOWN, nowMillis, unixMillis);
+        }
+        return urgent;
+    }
+
+    void retire(String name) {
+        pairs.keySet().removeIf(key -> key.caller().equals(name) || key.callee().equals(name));
+    }
+
+    List<ServiceId> known() {
+        return pairs.keySet().stream()
+                .flatMap(key -> List.of(key.caller(), key.callee()).stream())
+                .distinct()
+                .map(ServiceId::of)
+                .toList();
+    }
+
+    /** Those in trouble come first. */
+    List<Calls> describe(long nowMillis) {
+        return pairs.entrySet().stream()
+                .sorted(Comparator.comparing((Map.Entry<Key, Pair> each) ->
+                                !each.getValue().counter.isNoteworthy(nowMillis)
+                                        && each.getValue().latest.stop().isEmpty())
+                        .thenComparing(each -> each.getKey().toString()))
+                .map(each -> describe(each.getKey(), each.getValue(), nowMillis))
+                .toList();
+    }
+
+    private static Calls describe(Key key, Pair pair, long nowMillis) {
+        JudgedCalls.Habit habit = pair.latest.habit();
+        Calls.Builder calls = Calls.newBuilder()
+                .setCounts(pair.counter.describe(nowMillis))
+                .setCaller(key.caller())
+                .setFromOutside(pair.latest.caller().getKind() == CallParty.Kind.OUTSIDE)
+                .setToOutside(pair.latest.callee().getKind() == CallParty.Kind.OUTSIDE)
+                .setProtocol(habit.protocol())
+                .setUsualPerSecond((float) habit.usualPerSecond())
+                .setRecentPerSecond((float) habit.recentPerSecond())
+                .setPolls(habit.polls())
+.setRunningMillis((int) Math.min(Integer.MAX_VALUE, habit.runningMillis()));
+        boolean described = nowMillis - pair.failedMillis < DESCRIBED_MILLIS || pair.counter.isNoteworthy(nowMillis);
+        pair.failed.filter(any -> described).map(JudgedCalls::failures).ifPresent(failures -> failures.commonest()
+                .ifPresent(commonest -> calls.setFailure(FailureText.of(commonest, key.caller(), habit.protocol()))
+                        .setErrorReplies(FailureText.isReply(commonest))
+                        .setLostOperation(failures.operation())
+                        .setLostOperationShare((float) failures.operationLostShare())));
+        pair.stalled
+                .filter(any -> nowMillis - pair.stalledMillis < DESCRIBED_MILLIS || pair.counter.isNoteworthy(nowMillis))
+                .map(JudgedCalls::delays)
+                .ifPresent(delays -> calls.setHanging(2 * delays.hanging() > delays.stalled() ? delays.hanging() : 0)
+                        .setSlowMillis((float) delays.millis())
+                        .setUsualMillis((float) delays.usualMillis()));
+        pair.latest.stop().filter(stop -> nowMillis - pair.seenMillis < UNSEEN_MILLIS / 4).ifPresent(stop -> calls.setStoppedMillis(
+                        (int) Math.min(Integer.MAX_VALUE, stop.lastedMillis()))
+                .setStopReason(stop.reason())
+                .setAwaitsWork(stop.awaitsWork()));
+        return calls.build();
+    }
+}

@@ -1,0 +1,115 @@
+package io.gossamer.services;
+
+import io.gossamer.proto.AlertDetails;
+import io.gossamer.proto.ServiceHealthReport.Calls;
+import io.gossamer.proto.ServiceHealthReport.Silence;
+import io.gossamer.services.calls.CallLimits;
+import io.gossamer.topology.ServiceId;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Decides whether a caller whose steady calls have stopped is in trouble. It takes a sign of that, or work that still arrives for it. */
+final class StoppedCalls {
+    /** The other clients' usual rates still show how it was before for this long. */
+    private static final long COMPARABLE_MILLIS = 180_000;
+
+    /** In a server whose other clients make this many times its calls, the end of a consumer's work would not show. */
+    private static final double OTHERS_FACTOR_MAX = 10;
+
+    private static final double STEADY_SHARE = 0.75;
+
+    private StoppedCalls() {}
+
+    /** @param before whether the last evaluation found the caller absent */
+    static Assessment assess(CallPair pair, List<CallPair> all, boolean before, long unixMillis) {
+        Calls stopped = pair.most(Calls::getStoppedMillis);
+        if (stopped.getStoppedMillis() == 0) {
+            return pair.recentPerSecond() > pair.usualPerSecond() / 4
+                    ? new Assessment.Healthy(0)
+                    : Assessment.UNKNOWN;
+        }
+        // The replicas on other nodes may have taken over.
+        Optional<String> reason = pair.lostShare() < CallLimits.STOPPED_SHARE / 2
+                ? Optional.empty()
+                : Optional.of(stopped.getStopReason())
+                        .filter(text -> !text.isEmpty())
+                        .map(text -> "and " + text)
+                        .or(() -> isStillFed(pair, stopped, all, before)
+                                ? Optional.of("whose other clients go on")
+                                : Optional.empty());
+        if (reason.isEmpty() || stopped.getStoppedMillis() < CallLimits.RESTART_MILLIS / 2) {
+            return before ? new Assessment.Recovering() : new Assessment.Healthy(0);
+        }
+        String loss = String.format(
+                        Locale.ROOT,
+                        pair.lostShare() > 0.97 ? "has stopped calling " : "makes %.0f%% fewer calls to ",
+                        100 * pair.lostShare())
+                + pair.callee();
+        String absence = loss + ", " + reason.get();
+        return new Assessment.Troubled(new Symptom(
+                ServiceRule.ABSENT,
+                ServiceId.of(pair.caller()),
+                pair.caller(),
+                pair.caller() + " " + absence,
+                AlertDetails.newBuilder()
+                        .setAbsence(absence)
+                        .setLostCalls(pair.caller() + " " + loss)
+                        .build(),
+                unixMillis - stopped.getStoppedMillis(),
+                stopped.getStoppedMillis() >= CallLimits.RESTART_MILLIS,
+                false,
+                pair.lostShare(),
+                true,
+                Silence.Process.PROCESS_UNKNOWN,
+                IntStream.range(0, pair.reports().size())
+                        .mapToObj(i -> part(pair.nodes().get(i), pair.reports().get(i)))
+                        .toList()));
+    }
+
+    private static Symptom.Part part(NodeRequests node, Calls calls) {
+        return new Symptom.Part(
+                node.node(),
+                calls.getStoppedMillis() > 0 ? 1 : 0,
+                String.format(
+                        Locale.ROOT,
+                        "%.1f calls per second, after %.1f",
+                        calls.getRecentPerSecond(),
+                        calls.getUsualPerSecond()),
+                List.of());
+    }
+
+    /** Had its work ended, some other client would now call less. Had another consumer taken over, that would call more. */
+    private static boolean isStillFed(CallPair pair, Calls stopped, List<CallPair> all, boolean before) {
+        if (!stopped.getPolls() || stopped.getAwaitsWork() || stopped.getToOutside()) {
+            return false;
+        }
+        List<CallPair> others = all.stream()
+                .filter(other -> other.callee().equals(pair.callee()) && !other.equals(pair))
+                .toList();
+        double missing = pair.usualPerSecond() - pair.recentPerSecond();
+        double producing = others.stream()
+                .filter(other -> !other.any(Calls::getPolls))
+                .mapToDouble(CallPair::recentPerSecond)
+                .sum();
+        return others.stream().noneMatch(other -> gained(other, stopped) >= missing / 2)
+                && (before
+                        || (stopped.getStoppedMillis() < COMPARABLE_MILLIS
+                                && producing >= missing / OTHERS_FACTOR_MAX
+                                && producing <= missing * OTHERS_FACTOR_MAX
+                                && others.stream().noneMatch(other -> hasFallen(other, missing))));
+    }
+
+    /** The calls a second that another client has made more since the stop. */
+    private static double gained(CallPair other, Calls stopped) {
+        long sinceMillis = stopped.getStoppedMillis() + CallLimits.RESTART_MILLIS;
+        return other.sum(calls -> calls.getRecentPerSecond()
+                - (calls.getRunningMillis() <= sinceMillis ? 0 : calls.getUsualPerSecond()));
+    }
+
+    private static boolean hasFallen(CallPair other, double missing) {
+        return other.usualPerSecond() - other.recentPerSecond()
+                >= Math.max(missing / OTHERS_FACTOR_MAX, (1 - STEADY_SHARE) * other.usualPerSecond());
+    }
+}

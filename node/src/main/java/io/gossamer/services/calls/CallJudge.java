@@ -1,0 +1,176 @@
+package io.gossamer.services.calls;
+
+import io.gossamer.proto.CallParty;
+import io.gossamer.proto.CallWindow;
+import io.gossamer.proto.SocketSample;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+
+/** Compares each window of a node's calls with the past of its pairs. Replicas and ports of one name are one callee. Thread-safe. */
+public final class CallJudge {
+    /** Stands for the callers from outside the mesh. */
+    public static final String OUTSIDE = "outside clients";
+
+    private record Key(CallParty.Kind kind, String caller, String callee) {
+        static Key of(CallWindow.Pair row) {
+            return new Key(
+                    row.getCaller().getKind(),
+                    row.getCaller().getName(),
+                    row.getCallee().getName());
+        }
+    }
+
+    private final BiFunction<String, Double, Double> slowMillis;
+    private final BiFunction<String, Double, Double> stalledMillis;
+    private final Map<Key, PairBaseline> pairs = new LinkedHashMap<>();
+    private Set<String> frozen = Set.of();
+    private long uncounted;
+
+    /** Both give a threshold from a callee's name and the usual 95th percentile of a pair. */
+    public CallJudge(BiFunction<String, Double, Double> slowMillis, BiFunction<String, Double, Double> stalledMillis) {
+        this.slowMillis = slowMillis;
+        this.stalledMillis = stalledMillis;
+    }
+
+    public static String nameOf(CallParty caller) {
+        return switch (caller.getKind()) {
+            case PROGRAM -> caller.getName();
+            case HOST -> "programs on " + caller.getNode();
+            default -> OUTSIDE;
+        };
+    }
+
+    /** How often a pair had no room. */
+    public synchronized long uncounted() {
+        return uncounted;
+    }
+
+    public synchronized void addSockets(SocketSample sample) {
+        frozen = sample.getInstancesList().stream()
+                .filter(SocketSample.Instance::getSuspended)
+                .map(SocketSample.Instance::getName)
+                .collect(Collectors.toSet());
+    }
+
+    /** Forgets the pairs of a caller or a callee. */
+    public synchronized void retire(String name) {
+        pairs.keySet().removeIf(key -> key.caller().equals(name) || key.callee().equals(name));
+    }
+
+    /** One result for each pair that is remembered, also if it had no calls. */
+    public synchronized List<JudgedCalls> judge(CallWindow window) {
+        if (window.getDurationMillis() <= 0) {
+            return List.of();
+        }
+        Map<Key, List<CallWindow.Pair>> rows = new HashMap<>();
+        for (CallWindow.Pair row : window.getPairsList()) {
+            if (!row.getCountedElsewhere() && admit(row)) {
+                rows.computeIfAbsent(Key.of(row), first -> new ArrayList<>()).add(row);
+            }
+        }
+        pairs.forEach((key, pair) -> pair.add(rows.getOrDefault(key, List.of()), window));
+        Map<PairBaseline, JudgedCalls> judged = new LinkedHashMap<>();
+        pairs.forEach((key, pair) -> judged.put(
+                pair,
+                pair.judge(
+                        window,
+                        new UsualDelays.Thresholds(
+                                p95 -> slowMillis.apply(key.callee(), p95),
+                                p95 -> stalledMillis.apply(key.callee(), p95)),
+                        displacesOthers(pair))));
+        Set<PairBaseline> suspects = new HashSet<>();
+        pairs.values().forEach(pair -> explainStop(pair, judged, suspects));
+        pairs.values().forEach(pair -> pair.learn(window.getDurationMillis(), suspects.contains(pair)));
+        pairs.values().removeIf(PairBaseline::isForgotten);
+        return List.copyOf(judged.values());
+    }
+
+    private boolean admit(CallWindow.Pair row) {
+        Key key = Key.of(row);
+        if (!pairs.containsKey(key) && pairs.size() >= CallLimits.PAIRS_MAX) {
+            pairs.entrySet().stream()
+                    .filter(each -> each.getValue().idleMillis()
+                            > (each.getValue().isEstablished() ? CallLimits.QUIET_ADOPTION_MILLIS : 0))
+                    .max(Comparator.comparing((Map.Entry<Key, PairBaseline> each) ->
+                                    !each.getValue().isEstablished())
+                            .thenComparingLong(each -> each.getValue().idleMillis()))
+                    .map(Map.Entry::getKey)
+                    .ifPresent(pairs::remove);
+        }
+        if (!pairs.containsKey(key) && pairs.size() >= CallLimits.PAIRS_MAX) {
+            uncounted++;
+            return false;
+        }
+        pairs.computeIfAbsent(key, first -> new PairBaseline(row.getCaller(), row.getCallee()));
+        return true;
+    }
+
+    /** A connection that fails is gone before its program can be found. So the failures of known callers arrive as those of their host. */
+    private boolean displacesOthers(PairBaseline unknown) {
+        if (unknown.caller.getKind() != CallParty.Kind.HOST || unknown.errorsPerSecond() < 0.01) {
+            return false;
+        }
+        return pairs.values().stream()
+                .anyMatch(known -> known.caller.getKind() == CallParty.Kind.PROGRAM
+                        && known.caller.getNode().equals(unknown.caller.getNode())
+                        && known.callee().getName().equals(unknown.callee().getName())
+                        && known.isEstablished()
+                        && known.successes.areLost()
+                        && known.successes.lostShare() >= CallLimits.STOPPED_SHARE / 2
+                        && unknown.retries.beganNear(known.successes.dropMillis()));
+    }
+
+    /** Calls also stop because their work is done. It takes a caller that is frozen, or that keeps trying, to make that trouble. */
+    private void explainStop(PairBaseline pair, Map<PairBaseline, JudgedCalls> judged, Set<PairBaseline> suspects) {
+        JudgedCalls own = judged.get(pair);
+        if (own == null || own.stop().isEmpty()) {
+            return;
+        }
+        JudgedCalls.Stop stop = own.stop().get();
+        Optional<PairBaseline> trying = pairs.values().stream()
+                .filter(other -> other.retries.beganWith(stop.lastedMillis()) && mayBeCallerOf(other, pair))
+                .max(Comparator.comparing(other -> other.retries.failure().isPresent()));
+        String reason = frozen.contains(pair.caller.getProgram())
+                ? "is frozen"
+                : trying.map(other -> other.retries.failure().isEmpty()
+                                ? "keeps reconnecting to " + other.callee().getName()
+                                : "cannot get through: " + other.callee().getName() + " "
+                                        + FailureText.of(
+                                                other.retries.failure().get(),
+                                                CallJudge.nameOf(other.caller),
+                                                other.protocol()))
+                        .orElse("");
+        judged.put(pair, own.with(new JudgedCalls.Stop(stop.lastedMillis(), reason, stop.awaitsWork())));
+        if (!reason.isEmpty() || (pair.polls() && !stop.awaitsWork())) {
+            suspects.add(pair);
+        }
+        trying.ifPresent(other -> {
+            suspects.add(other);
+            judged.computeIfPresent(
+                    other,
+                    (same, calls) -> calls.failures().commonest().isPresent()
+                            ? calls
+                            : calls.with(new JudgedCalls.Failures(0, other.retries.failure(), "", 0)));
+        });
+    }
+
+    /** A program that lives only for moments is not found, so its attempts are those of its host. */
+    private static boolean mayBeCallerOf(PairBaseline trying, PairBaseline stopped) {
+        boolean sameCallee = trying.callee().getName().equals(stopped.callee().getName());
+        boolean fails = trying.retries.failure().isPresent();
+        return trying.caller.equals(stopped.caller)
+                ? fails || sameCallee
+                : trying.caller.getKind() == CallParty.Kind.HOST
+                        && trying.caller.getNode().equals(stopped.caller.getNode())
+                        && (fails || (sameCallee && stopped.polls()));
+    }
+}

@@ -1,0 +1,74 @@
+package io.gossamer.services.calls;
+
+import io.gossamer.proto.CallFailures;
+import io.gossamer.proto.CallParty;
+import io.gossamer.proto.CallWindow;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One window of a pair, compared with its past. Only what is beyond the usual counts as failed or slow.
+ *
+ * @param callee of the replicas and ports that share its name, the one with the most trouble
+ * @param rows the window's pairs that it adds up
+ * @param watchedShare of the window
+ */
+public record JudgedCalls(
+        CallParty caller,
+        CallParty callee,
+        List<CallWindow.Pair> rows,
+        double watchedShare,
+        Habit habit,
+        int succeeded,
+        Failures failures,
+        Delays delays,
+        Optional<Stop> stop) {
+
+    /**
+     * What the pair is like when it is well.
+     *
+     * @param protocol empty if it is not recognised
+     * @param polls whether the caller mostly waits for the callee to hand it work
+     * @param runningMillis since its calls began, or last returned
+     */
+    public record Habit(
+            boolean established, String protocol, double usualPerSecond, double recentPerSecond, boolean polls, long runningMillis) {}
+
+    /**
+     * @param commonest also present for the failures of a new pair that has taken the place of one that stopped
+     * @param operation the one whose successes they have displaced most, or empty
+     */
+    public record Failures(int count, Optional<CallFailures> commonest, String operation, double operationLostShare) {
+        static final Failures NONE = new Failures(0, Optional.empty(), "", 0);
+    }
+
+    /**
+     * @param timed the calls that ended and could have been slow, and those that hang
+     * @param stalled those of them that any user would notice
+     * @param slower the calls that took, or have waited, much longer than usual. They may explain trouble, but are none by themselves.
+     * @param hanging the calls that still wait while successes are lost
+     * @param unacknowledged whether most packets of those that wait have to be sent again
+     * @param millis the typical duration of the slower ones
+     */
+    public record Delays(
+            int timed, int stalled, int slower, int hanging, boolean unacknowledged, double millis, double usualMillis) {
+        static final Delays NONE = new Delays(0, 0, 0, 0, false, 0, 0);
+    }
+
+    /**
+     * Steady calls have ceased without failing.
+     *
+     * @param reason completes "CALLER …" if something shows that it is in trouble; otherwise empty
+     * @param awaitsWork whether the caller is seen to wait for work, as it should
+     */
+    public record Stop(long lastedMillis, String reason, boolean awaitsWork) {}
+
+    JudgedCalls with(Failures other) {
+        return new JudgedCalls(caller, callee, rows, watchedShare, habit, succeeded, other, delays, stop);
+    }
+
+    JudgedCalls with(Stop other) {
+        return new JudgedCalls(
+                caller, callee, rows, watchedShare, habit, succeeded, failures, delays, Optional.of(other));
+    }
+}

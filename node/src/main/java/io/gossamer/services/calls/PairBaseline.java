@@ -1,0 +1,233 @@
+package io.gossamer.services.calls;
+
+import io.gossamer.proto.CallCounts;
+import io.gossamer.proto.CallFailures;
+import io.gossamer.proto.CallParty;
+import io.gossamer.proto.CallWindow;
+import io.gossamer.services.calls.JudgedCalls.Delays;
+import io.gossamer.services.calls.JudgedCalls.Failures;
+import io.gossamer.topology.CallTotals;
+import io.gossamer.topology.Latencies;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+
+/** What is usual between one caller and one callee, learned from the windows that had no trouble. */
+final class PairBaseline {
+    /** A pair polls if this many of its connections do on average. */
+    private static final double POLLING_MIN = 0.3;
+
+    private record Window(CallCounts counts, long millis, int bad, boolean lostOperation) {}
+
+    final CallParty caller;
+    final Successes successes = new Successes();
+    final Retries retries = new Retries();
+
+    private final UsualFailures failures = new UsualFailures();
+    private final UsualDelays delays = new UsualDelays();
+    private final Allowance closes = new Allowance();
+    private final Allowance oneWay = new Allowance();
+    private final Deque<Window> unlearned = new ArrayDeque<>();
+    private CallParty callee;
+    private String protocol = "";
+    private double polling;
+    private double learnedMillis;
+    private long workedMillis;
+    private long openMillis;
+    private long calls;
+    private long idleMillis;
+    private long runningMillis;
+    private long frozenMillis;
+    private long sinceBadMillis = CallLimits.ADOPTION_MILLIS;
+
+    // The present window.
+    private List<CallWindow.Pair> rows = List.of();
+    private CallCounts counts = CallCounts.getDefaultInstance();
+    private List<CallFailures> excess = List.of();
+
+    PairBaseline(CallParty caller, CallParty callee) {
+        this.caller = caller;
+        this.callee = callee;
+    }
+
+    boolean isEstablished() {
+        return workedMillis >= CallLimits.ESTABLISHED_MILLIS
+                && (calls >= CallLimits.ESTABLISHED_CALLS || openMillis >= CallLimits.ESTABLISHED_MILLIS);
+    }
+
+    boolean isForgotten() {
+        return frozenMillis == 0
+                && idleMillis > (isEstablished() ? CallLimits.FORGOTTEN_MILLIS : CallLimits.QUIET_ADOPTION_MILLIS);
+    }
+
+    long idleMillis() {
+        return idleMillis;
+    }
+
+    CallParty callee() {
+        return callee;
+    }
+
+    String protocol() {
+        return protocol;
+    }
+
+    private boolean isOpaque() {
+        return protocol.isEmpty() || protocol.equals("tls");
+    }
+
+    boolean polls() {
+        return polling >= POLLING_MIN;
+    }
+
+    /** Takes its rows of a window, of which there may be none. */
+    void add(List<CallWindow.Pair> own, CallWindow window) {
+        long millis = window.getDurationMillis();
+        rows = own;
+        counts = sum(own);
+        protocol = counts.getProtocol().isEmpty() ? protocol : counts.getProtocol();
+        idleMillis = own.isEmpty() ? idleMillis + millis : 0;
+        own.stream()
+                .max(Comparator.comparingLong(row -> trouble(row.getCounts())))
+                .filter(row -> trouble(row.getCounts()) > 0 || sinceBadMillis > CallLimits.TOGETHER_MILLIS)
+                .ifPresent(row -> callee = row.getCallee());
+        double activity = successes.usualPerSecond() == 0
+                ? 1
+                : 1e3 * counts.getSucceeded() / millis / successes.usualPerSecond();
+        // Errors that come with each call, as when IPv6 is tried first, are no excuse once the calls have gone.
+        boolean gone = successes.areLost() && successes.lostShare() >= CallLimits.STOPPED_SHARE;
+        runningMillis = gone ? 0 : runningMillis + millis;
+        excess = failures.add(counts, millis, gone ? activity : Math.max(1, activity), isOpaque());
+        retries.add(excess, closes.excess(Latencies.count(counts.getLives()), millis, 1), millis);
+        if (!window.getIncomplete()) {
+            successes.add(counts.getSucceeded(), millis, window.getWatchedShare(), !excess.isEmpty());
+            failures.addOperations(counts, millis, window.getWatchedShare());
+        }
+    }
+
+    private static CallCounts sum(List<CallWindow.Pair> rows) {
+        if (rows.size() <= 1) {
+            return rows.isEmpty() ? CallCounts.getDefaultInstance() : rows.get(0).getCounts();
+        }
+        CallTotals totals = new CallTotals();
+        // The protocol of the busiest comes last, and so stays.
+        rows.stream()
+                .map(CallWindow.Pair::getCounts)
+                .sorted(Comparator.comparingInt(CallCounts::getSucceeded))
+                .forEach(each -> {
+                    totals.addEvents(each, 1);
+                    totals.addState(each);
+                });
+        return totals.build();
+    }
+
+    private static long trouble(CallCounts counts) {
+        return CallTotals.failed(counts)
+                + Latencies.countOver(counts.getWaits(), CallLimits.WAIT_MILLIS_MIN)
+                + Latencies.countOver(counts.getLatency(), CallLimits.WAIT_MILLIS_MIN / 2.0);
+    }
+
+    double errorsPerSecond() {
+        return failures.recentExcessPerSecond();
+    }
+
+    /** @param displaced whether its errors have taken the place of the successes of the host's other callers */
+    JudgedCalls judge(CallWindow window, UsualDelays.Thresholds thresholds, boolean displaced) {
+        boolean established = isEstablished();
+        Failures failed = established || displaced
+                ? failures.judge(
+                        established && caller.getKind() == CallParty.Kind.PROGRAM,
+                        displaced || successes.areDisplacedBy(errorsPerSecond()))
+                : Failures.NONE;
+        // A consumer of an unknown protocol waits for as long as no work arrives.
+        boolean consumer = polls()
+                && isOpaque()
+                && caller.getKind() != CallParty.Kind.OUTSIDE
+                && callee.getKind() != CallParty.Kind.OUTSIDE;
+        boolean asks = successes.usualPerSecond() >= oneWay.usualPerSecond() / 2;
+        Delays delayed = established && !consumer && asks
+                ? delays.judge(
+                        counts, thresholds, isOpaque(), successes.areLost() && !window.getIncomplete(), isStanding())
+                : Delays.NONE;
+        int bad = failed.count() + delayed.stalled();
+        sinceBadMillis = bad > 0 ? 0 : sinceBadMillis + window.getDurationMillis();
+        if (!window.getIncomplete()) {
+            unlearned.add(new Window(counts, window.getDurationMillis(), bad, !failed.operation().isEmpty()));
+        }
+        return new JudgedCalls(
+                caller,
+                callee,
+                rows,
+                window.getWatchedShare(),
+                new JudgedCalls.Habit(
+                        established || displaced,
+                        protocol,
+                        successes.usualPerSecond() + oneWay.usualPerSecond(),
+                        successes.recentPerSecond() + (asks ? 0 : 1e3 * counts.getOneWay() / window.getDurationMillis()),
+                        polls(),
+ runningMillis),
+                counts.getSucceeded() + (asks ? 0 : counts.getOneWay()),
+                failed,
+                delayed,
+                hasStopped()
+                        ? Optional.of(
+                                new JudgedCalls.Stop(successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0))
+                        : Optional.empty());
+    }
+
+    private boolean isStanding() {
+        return workedMillis >= CallLimits.STANDING_MILLIS;
+    }
+
+    private boolean hasStopped() {
+        return isStanding()
+                && caller.getKind() != CallParty.Kind.OUTSIDE
+                && successes.usualPerSecond() >= CallLimits.STEADY_PER_SECOND
+                && successes.areLost()
+                && successes.lostShare() >= CallLimits.STOPPED_SHARE
+                && sinceBadMillis > CallLimits.TOGETHER_MILLIS;
+    }
+
+    /**
+     * Learns the windows that are old enough, unless there has been trouble since.
+     *
+     * @param suspect whether it is part of trouble that its own counts do not show
+     */
+    void learn(long millis, boolean suspect) {
+        long bad = unlearned.stream().mapToLong(Window::bad).sum();
+        long good = unlearned.stream()
+                .mapToLong(window -> window.counts().getSucceeded())
+                .sum();
+        boolean troubled = suspect
+                || (bad > 0 && bad >= CallLimits.BAD_SHARE_MIN * (bad + good))
+                || unlearned.stream().anyMatch(Window::lostOperation)
+                || (successes.dropMillis() > 0 && sinceBadMillis < CallLimits.QUIET_ADOPTION_MILLIS);
+        boolean dropped = isEstablished() && successes.dropMillis() > 0;
+        frozenMillis = troubled || dropped ? frozenMillis + millis : 0;
+        if (frozenMillis > (troubled ? CallLimits.ADOPTION_MILLIS : CallLimits.QUIET_ADOPTION_MILLIS) && dropped) {
+            successes.adopt();
+            failures.adopt();
+        }
+        while (unlearned.size() > Math.max(1, CallLimits.LAG_MILLIS / millis)) {
+            Window oldest = unlearned.remove();
+            if (frozenMillis == 0 || frozenMillis > CallLimits.ADOPTION_MILLIS) {
+                learn(oldest.counts(), oldest.millis());
+            }
+        }
+    }
+
+    private void learn(CallCounts past, long millis) {
+        calls += past.getSucceeded() + past.getOneWay();
+        openMillis += past.getOpen() > 0 ? millis : 0;
+        workedMillis += calls > 0 || openMillis > 0 ? millis : 0;
+        learnedMillis = Math.min(CallLimits.MEMORY_MILLIS, learnedMillis + millis);
+        polling += (past.getPolling() - polling) * millis / learnedMillis;
+        successes.learn(past.getSucceeded(), millis);
+        oneWay.learn(past.getOneWay(), millis);
+        closes.learn(Latencies.count(past.getLives()), millis);
+        failures.learn(past, millis);
+        delays.learn(past, millis);
+    }
+}

@@ -1,0 +1,52 @@
+package io.gossamer.services.calls;
+
+import io.gossamer.proto.CallFailures;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** A run of errors or short connections beyond the usual, as a program causes that keeps starting, or cannot get through. */
+final class Retries {
+    private static final int WINDOWS_MIN = 3;
+    private static final long SPAN_MILLIS_MIN = 10_000;
+
+    /** Supervisors and clients wait longer and longer between their attempts. */
+    private static final long PAUSE_MILLIS_MIN = 40_000;
+
+    private long ageMillis;
+    private long quietMillis;
+    private int windows;
+    private int failedWindows;
+    private Optional<CallFailures> failure = Optional.empty();
+
+    void add(List<CallFailures> errors, int closed, long millis) {
+        boolean tried = !errors.isEmpty() || closed > 0;
+        quietMillis = tried ? 0 : quietMillis + millis;
+        if (quietMillis > Math.max(PAUSE_MILLIS_MIN, ageMillis / 2)) {
+            windows = 0;
+            failedWindows = 0;
+        }
+        windows += tried ? 1 : 0;
+        failedWindows += errors.isEmpty() ? 0 : 1;
+        ageMillis = windows == 0 ? 0 : ageMillis + millis;
+        failure = errors.stream()
+                .max(Comparator.comparingInt(CallFailures::getCount))
+                .or(() -> failure);
+    }
+
+    /** Whether it has lasted, and began about this long ago. */
+    boolean beganWith(long otherAgeMillis) {
+        return windows >= WINDOWS_MIN
+                && ageMillis - quietMillis >= SPAN_MILLIS_MIN
+                && beganNear(otherAgeMillis);
+    }
+
+    boolean beganNear(long otherAgeMillis) {
+        return windows > 0 && Math.abs(ageMillis - otherAgeMillis) <= CallLimits.TOGETHER_MILLIS;
+    }
+
+    /** The latest, if most of the attempts have failed. */
+    Optional<CallFailures> failure() {
+        return failure.filter(latest -> 2 * failedWindows > windows);
+    }
+}

@@ -1,0 +1,107 @@
+package io.gossamer.services.calls;
+
+/** The rate of one pair's or one operation's successes, and whether it has dropped beyond chance and beyond its habit. */
+final class Successes {
+    /** The recent counts fade within this time. */
+    static final double RECENT_MILLIS = 10_000;
+
+    private static final double LOST_SHARE_MIN = 0.25;
+
+    /** In standard deviations. */
+    private static final double SURPRISE = 3;
+
+    /** A silence is a drop if this many successes were expected in it. */
+    private static final double EXPECTED_MIN = 7;
+
+    /** A drop that ends within this time, without errors, shows how the traffic comes and goes. */
+    private static final long ORDINARY_DROP_MILLIS_MAX = 60_000;
+
+    private static final double HABIT_MILLIS = 3_600_000;
+
+    private double usualPerMilli;
+    private double learnedMillis;
+    private double recent;
+    private double recentMillis;
+    private double watchedShare = 1;
+    private double expectedSinceLast;
+    private double ordinaryDropMillis;
+    private long dropMillis;
+
+    /** When errors were last seen in excess, as the age of the drop then; negative before it. */
+    private long errorsAgeMillis = Long.MIN_VALUE / 2;
+
+    private boolean displaced;
+
+    /** @param errors whether the window has more errors than usual that may be this one's */
+    void add(double count, long millis, double watched, boolean errors) {
+        double fading = Math.exp(-millis / RECENT_MILLIS);
+        recent = fading * recent + count;
+        recentMillis = fading * recentMillis + millis;
+        watchedShare = watched;
+        expectedSinceLast = count > 0 ? 0 : expectedSinceLast + watched * usualPerMilli * millis;
+        ordinaryDropMillis *= Math.exp(-millis / HABIT_MILLIS);
+        double expected = usualPerMilli * recentMillis;
+        // A drop goes on until most of the rate is back, so that it does not come and go at the threshold.
+        boolean low = expectedSinceLast >= EXPECTED_MIN
+                || (dropMillis > 0
+                        ? lostShare() >= LOST_SHARE_MIN * 2 / 3
+                        : lostShare() >= LOST_SHARE_MIN
+                                && expected - recent >= SURPRISE * Math.sqrt(expected / 2 / watchedShare));
+        if (!low) {
+            boolean ordinary = !displaced && dropMillis <= ORDINARY_DROP_MILLIS_MAX;
+            ordinaryDropMillis = Math.max(ordinaryDropMillis, ordinary ? (double) dropMillis : 0);
+            dropMillis = 0;
+            displaced = false;
+            errorsAgeMillis = errors ? 0 : errorsAgeMillis - millis;
+            return;
+        }
+        dropMillis += millis;
+        errorsAgeMillis = errors ? dropMillis : errorsAgeMillis;
+        displaced |= dropMillis <= CallLimits.TOGETHER_MILLIS && errorsAgeMillis >= -CallLimits.TOGETHER_MILLIS / 3;
+    }
+
+    void learn(double count, long millis) {
+        learnedMillis = Math.min(CallLimits.MEMORY_MILLIS, learnedMillis + millis);
+        usualPerMilli += (count - usualPerMilli * millis) / learnedMillis;
+    }
+
+    /** Takes the present rate as the usual one. */
+    void adopt() {
+        usualPerMilli = recent / Math.max(1, recentMillis);
+        learnedMillis = RECENT_MILLIS;
+        expectedSinceLast = 0;
+        dropMillis = 0;
+        displaced = false;
+    }
+
+    double usualPerSecond() {
+        return 1e3 * usualPerMilli;
+    }
+
+    double recentPerSecond() {
+        return 1e3 * recent / Math.max(1, recentMillis);
+    }
+
+    double lostShare() {
+        return usualPerMilli == 0 ? 0 : Math.max(0, 1 - recentPerSecond() / usualPerSecond());
+    }
+
+    /** For how long the rate has been low; 0 if it is not. */
+    long dropMillis() {
+        return dropMillis;
+    }
+
+    boolean areLost() {
+        return dropMillis > 1.5 * ordinaryDropMillis;
+    }
+
+    /** Whether errors began when they were lost, and are about as many as are missing. */
+    boolean areDisplacedBy(double errorsPerSecond) {
+        double missing = usualPerSecond() - recentPerSecond();
+        // Clients that lose everything may retry at any pace. One error may also cost all calls of a transaction.
+        return areLost()
+                && displaced
+                && errorsPerSecond > 0
+                && (lostShare() >= 0.9 || (errorsPerSecond >= missing / 10 && errorsPerSecond <= 4 * missing));
+    }
+}

@@ -1,0 +1,91 @@
+package io.gossamer.services.calls;
+
+import io.gossamer.proto.CallCounts;
+import io.gossamer.proto.CallDurations;
+import io.gossamer.services.calls.JudgedCalls.Delays;
+import io.gossamer.topology.Latencies;
+import java.util.function.DoubleUnaryOperator;
+
+/** How long one pair's calls, waits and short connections usually take, and which take far longer. */
+final class UsualDelays {
+    /** A connection that usually lives longer is kept open for later calls, so its life says nothing. */
+    private static final double SHORT_LIFE_MILLIS = 5_000;
+
+    private static final double SHORT_LIVES_MIN = 8;
+
+    /** The thresholds for an operation with a given usual 95th percentile. */
+    record Thresholds(DoubleUnaryOperator slowMillis, DoubleUnaryOperator stalledMillis) {}
+
+    private final Latencies latency = new Latencies();
+    private final Latencies lives = new Latencies();
+    private final Latencies waits = new Latencies();
+    private double windows;
+
+    void learn(CallCounts counts, long millis) {
+        double fading = Math.exp(-millis / CallLimits.MEMORY_MILLIS);
+        windows = fading * windows + 1;
+        for (Latencies usual : new Latencies[] {latency, lives, waits}) {
+            usual.scale(fading);
+        }
+        latency.add(counts.getLatency(), 1);
+        lives.add(counts.getLives(), 1);
+        waits.add(counts.getWaits(), 1);
+    }
+
+    /**
+     * @param opaque whether the turns may not be the calls, so that the lives of connections count too
+     * @param lost whether successes are missing. Without that, what waits is taken for a long poll.
+     * @param standing whether the pair is too old to be a batch job
+     */
+    Delays judge(CallCounts counts, Thresholds thresholds, boolean opaque, boolean lost, boolean standing) {
+        if (latency.count() < 1) {
+            return Delays.NONE;
+        }
+        double p95 = latency.quantileMillis(0.95);
+        double slowMillis = thresholds.slowMillis().applyAsDouble(p95);
+        double stalledMillis = thresholds.stalledMillis().applyAsDouble(p95);
+        int stalled = excess(counts.getLatency(), latency, stalledMillis);
+        int slower = excess(counts.getLatency(), latency, slowMillis);
+        double millis = median(counts.getLatency(), slower);
+        double usualMillis = latency.quantileMillis(0.5);
+        double lifeP95 = lives.quantileMillis(0.95);
+        if (opaque && lives.count() >= SHORT_LIVES_MIN && lifeP95 < SHORT_LIFE_MILLIS) {
+            int longLives = excess(counts.getLives(), lives, 2 * thresholds.stalledMillis().applyAsDouble(lifeP95));
+            if (longLives > stalled) {
+                stalled = longLives;
+                millis = median(counts.getLives(), longLives);
+                usualMillis = lives.quantileMillis(0.5);
+            }
+        }
+        int waiting = excess(counts.getWaits(), waits, Math.max(CallLimits.WAIT_MILLIS_MIN, stalledMillis));
+        boolean lone = waiting == 1
+                && (!standing || Latencies.countOver(counts.getWaits(), CallLimits.LONE_WAIT_MILLIS) == 0);
+        int hanging = lost && !lone ? waiting : 0;
+        int ended = (int) Math.max(stalled, Latencies.count(counts.getLatency()));
+        return new Delays(
+                ended + hanging,
+                stalled + hanging,
+                Math.max(slower, stalled) + waiting,
+                hanging,
+                waiting > 0 && 2 * counts.getUnacknowledged() > waiting,
+                waiting > Math.max(slower, stalled) ? median(counts.getWaits(), waiting) : millis,
+                usualMillis);
+    }
+
+    /** Beyond chance, and beyond twice their usual number in a window, or their usual share if the traffic has grown. */
+    private int excess(CallDurations durations, Latencies usual, double thresholdMillis) {
+        long count = Latencies.countOver(durations, thresholdMillis);
+        if (count == 0) {
+            return 0;
+        }
+        double over = usual.countOver(thresholdMillis);
+        double others = Latencies.count(durations) - count;
+        double expected = Math.max(over / Math.max(1, windows), over * others / Math.max(1, usual.count()));
+        return (int) Math.max(0, count - (long) (expected + Math.max(expected, 3 * Math.sqrt(expected))));
+    }
+
+    /** Of the longest. */
+    private static double median(CallDurations durations, int longest) {
+        return longest == 0 ? 0 : Latencies.of(durations).quantileMillis(1 - longest / 2.0 / Latencies.count(durations));
+    }
+}

@@ -1,0 +1,320 @@
+package io.gossamer.services;
+
+import static io.gossamer.proto.CallFailures.Kind.ABANDONED;
+import static io.gossamer.proto.CallFailures.Kind.DROPPED;
+import static io.gossamer.proto.CallFailures.Kind.ERROR;
+import static io.gossamer.proto.CallFailures.Kind.HANDSHAKE;
+import static io.gossamer.proto.CallFailures.Kind.REFUSED;
+import static io.gossamer.proto.CallFailures.Kind.REJECTED;
+import static io.gossamer.services.CalledSystem.HOST;
+import static io.gossamer.services.CalledSystem.OUTSIDE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.config.ConfigException;
+import io.gossamer.proto.SocketSample;
+import io.gossamer.topology.ServiceId;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** Each case runs on several seeds, after three healthy minutes. {@code -Dseeds} asks for more. */
+class CallSymptomsTest {
+    private static final int SEEDS = Integer.getInteger("seeds", 3);
+    private static final Consumer<CalledSystem> QUERIES =
+            system -> system.pair("worker", "db").calls(20, 2).open(4, 0);
+    private static final Consumer<CalledSystem> PRODUCER =
+            system -> system.pair("api", "broker").calls(10, 1).open(1, 0);
+    private static final Consumer<CalledSystem> QUEUE = PRODUCER.andThen(
+            system -> system.pair("worker", "broker").calls(10, 90).open(1, 1).waits(1, 0.05));
+    private static final Consumer<CalledSystem> VISITORS =
+            system -> system.pair(OUTSIDE, "nginx").protocol("tls").calls(15, 30).closes(4, 300, 4, false);
+
+    private static CalledSystem after(int seed, Consumer<CalledSystem> healthy) throws ConfigException {
+        CalledSystem system = new CalledSystem(seed, Map.of()).run(180, healthy);
+        assertThat(system.summaries()).as("while healthy, seed %d", seed).isEmpty();
+        return system;
+    }
+
+    /** The trouble raises one symptom in time, which is over two minutes after the repair. */
+    private static void raises(
+            Consumer<CalledSystem> healthy,
+            Consumer<CalledSystem> broken,
+            int withinSeconds,
+            boolean critical,
+            String summary)
+            throws ConfigException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, healthy).run(withinSeconds, broken);
+            assertThat(system.summaries()).as("seed %d", seed).singleElement().asString().matches(summary);
+            assertThat(system.ripe()).as("seed %d", seed).singleElement().satisfies(symptom -> assertThat(
+                            Impact.loss(symptom) >= 0.5)
+                    .as("whether %s is critical", symptom)
+                    .isEqualTo(critical));
+            assertThat(system.run(120, healthy).monitor.symptoms()).isEmpty();
+            assertThat(system.summaries()).as("after the repair, seed %d", seed).hasSize(1);
+        }
+    }
+
+    private static void isQuiet(Consumer<CalledSystem> healthy, int seconds, Consumer<CalledSystem> event)
+            throws ConfigException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            assertThat(after(seed, healthy).run(seconds, event).run(90, healthy).summaries())
+                    .as("seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void refusedConnectsPage() throws Exception {
+        raises(
+                QUERIES,
+                system -> system.pair("worker", "db").fails(REFUSED, 1),
+                30,
+                true,
+                "\\d+% of calls from worker to db fail: it refuses the connections of worker");
+    }
+
+    @Test
+    void refusalsWithoutAKnownOwnerPageIfAKnownCallerLosesItsCalls() throws Exception {
+        raises(QUERIES, system -> system.pair(HOST, "db").fails(REFUSED, 1), 40, true, ".*programs on h1 to db fail.*");
+    }
+
+    @Test
+    void aStoreThatRejectsOnlyWritesPages() throws Exception {
+        Consumer<CalledSystem> reads =
+                system -> system.pair("worker", "db").protocol("postgresql").calls("SELECT", 200, 1);
+        raises(
+                reads.andThen(system -> system.pair("worker", "db").calls("INSERT", 3, 2)),
+                reads.andThen(system -> system.pair("worker", "db").fails(REJECTED, "42501", "permission denied", "", 3)),
+                70,
+                true,
+                "\\d+% of INSERT calls from worker to db are lost: it answers worker with \"permission denied\"");
+    }
+
+    @Test
+    void aHangPagesBeforeAnyClientGivesUp() throws Exception {
+        raises(
+                QUERIES,
+                system -> system.pair("worker", "db").open(4, 0).waits(4, system.seconds),
+                40,
+                true,
+                "calls from worker to db get no answer: 4 have waited for .*");
+        raises(
+                QUERIES,
+                system -> system.pair("worker", "db").open(1, 0).waits(1, system.seconds),
+                70,
+                true,
+                "calls from worker to db get no answer: 1 has waited for .*");
+    }
+
+    @Test
+    void aSiteIsSlowWithoutAnyLog() throws Exception {
+        raises(
+                VISITORS,
+                system -> system.pair(OUTSIDE, "nginx").calls(15, 2_500),
+                30,
+                true,
+                "\\d+% of calls from outside clients to nginx are slow: they take [123].\\d s, usually \\d+ ms");
+    }
+
+    @Test
+    void aSiteIsSlowWhoseLogHasNoDurations() throws Exception {
+        Consumer<CalledSystem> log = system -> system.logs("nginx", 15, 200);
+        raises(
+                VISITORS.andThen(log),
+                log.andThen(system -> system.pair(OUTSIDE, "nginx").calls(15, 2_500)),
+                30,
+                true,
+                ".*to nginx are slow.*");
+    }
+
+    @Test
+    void failedHandshakesOfOutsideClientsPage() throws Exception {
+        raises(
+                VISITORS,
+                system -> system.pair(OUTSIDE, "nginx").fails(HANDSHAKE, "45", "certificate expired", "", 4),
+                30,
+                true,
+                ".*fail: it completes no TLS handshake with outside clients \\(certificate expired\\)");
+    }
+
+    @Test
+    void aSlowProviderBehindSessionTicketsWarns() throws Exception {
+        raises(
+                system -> system.pair("worker", "pay.example.org").protocol("tls").calls(2, 5).closes(2, 150, 1, false),
+                system -> system.pair("worker", "pay.example.org").calls(1, 5).closes(1, 15_000, 1, false),
+                40,
+                false,
+                ".*to pay.example.org are slow: they take .*, usually 1\\d\\d ms");
+    }
+
+    @Test
+    void anOutsideServerThatStopsItsCallersWorkPages() throws Exception {
+        raises(
+                QUERIES.andThen(system -> system.pair("worker", "pay.example.org").calls(2, 80)),
+                system -> system.pair("worker", "pay.example.org").fails(REFUSED, 2),
+                40,
+                true,
+                ".*to pay.example.org fail.*");
+    }
+
+    @Test
+    void aServerThatClosesAfterTheLoginPages() throws Exception {
+        raises(
+                PRODUCER,
+                system -> system.pair("api", "broker").calls(2, 1).closes(1, 5, 2, true),
+                50,
+                true,
+                ".*it closes the connections of api early");
+    }
+
+    @Test
+    void failingCallsOnlyWarnWhileTheCallersRequestsAreWell() throws Exception {
+        Consumer<CalledSystem> log = system -> system.logs("app", 10, 200);
+        raises(
+                log.andThen(system -> system.pair("app", "cache").calls(30, 0.2)),
+                log.andThen(system -> system.pair("app", "cache").fails(REFUSED, 10)),
+                70,
+                false,
+                ".*from app to cache fail.*");
+    }
+
+    @Test
+    void repliesThatALogShowsTooCountOnce() throws Exception {
+        raises(
+                system -> {
+                    system.logs("nginx", 10, 200);
+                    system.pair(OUTSIDE, "nginx").protocol("http").calls(10, 5);
+                },
+                system -> {
+                    system.logs("nginx", 10, 502);
+                    system.pair(OUTSIDE, "nginx").fails(ERROR, "502", "", "GET /", 10);
+                },
+                30,
+                true,
+                ".*requests to shop failed.*");
+    }
+
+    @Test
+    void aConsumerThatKeepsCrashingPages() throws Exception {
+        raises(
+                QUEUE,
+                PRODUCER.andThen(system -> system.pair(HOST, "broker").calls(1, 1).closes(0.3, 200, 5, false)),
+                60,
+                true,
+                "worker (has stopped calling|makes \\d+% fewer calls to) broker, (and keeps reconnecting to broker|whose other clients go on)");
+    }
+
+    @Test
+    void aFrozenWorkerPages() throws Exception {
+        raises(
+                QUERIES.andThen(system -> system.counter.addSockets(SocketSample.getDefaultInstance())),
+                system -> system.counter.addSockets(SocketSample.newBuilder()
+                        .addInstances(SocketSample.Instance.newBuilder()
+                                .setName("worker")
+                                .setSuspended(true))
+                        .build()),
+                60,
+                true,
+                "worker .* db, and is frozen");
+    }
+
+    @Test
+    void aWorkerThatDialsTheWrongPortPages() throws Exception {
+        raises(
+                QUERIES,
+                system -> system.pair(HOST, "h2:6380").fails(REFUSED, 1),
+                60,
+                true,
+                "worker .* db, and cannot get through: h2:6380 refuses the connections of programs on h1");
+    }
+
+    @Test
+    void scannersTakeNoSuccessAway() throws Exception {
+        isQuiet(VISITORS, 300, VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx")
+                .fails(HANDSHAKE, 30)
+                .fails(DROPPED, 10)
+                .fails(ABANDONED, 5)));
+    }
+
+    @Test
+    void oneBrokenClientAndDuplicateKeysAreQuiet() throws Exception {
+        isQuiet(QUERIES, 300, QUERIES.andThen(system -> {
+            system.pair("worker", "db").fails(REJECTED, "23505", "duplicate key", "", 8);
+            system.pair("report", "db").fails(ERROR, "53300", "too many connections for role", "", 2);
+            system.pair(HOST, "db").fails(REJECTED, "28P01", "password authentication failed", "", 2);
+        }));
+    }
+
+    @Test
+    void aRestartIsQuiet() throws Exception {
+        isQuiet(QUERIES, 8, system -> system.pair("worker", "db").fails(REFUSED, 20));
+    }
+
+    @Test
+    void connectsThatAlwaysTryAnotherAddressFirstAreUsualUntilAllFail() throws Exception {
+        raises(
+                system -> system.pair("worker", "db").calls(20, 2).fails(REFUSED, 10),
+                system -> system.pair("worker", "db").fails(REFUSED, 20),
+                50,
+                true,
+                ".*refuses.*");
+    }
+
+    @Test
+    void workThatEndsIsQuiet() throws Exception {
+        isQuiet(QUERIES, 600, system -> {});
+        isQuiet(QUEUE, 600, system -> system.pair("worker", "broker").open(1, 1).waits(1, system.seconds));
+        Consumer<CalledSystem> cache = system -> system.pair("web", "redis").protocol("redis").calls(30, 0.2);
+        isQuiet(
+                cache.andThen(system -> system.pair("worker", "redis").protocol("redis").calls(10, 0.2).open(1, 1)),
+                600,
+                cache.andThen(system -> system.pair("worker", "redis").calls(0.5, 0.2).open(1, 1)));
+    }
+
+    @Test
+    void aConsumerThatIsReplacedByAnotherIsQuiet() throws Exception {
+        isQuiet(QUEUE, 400, PRODUCER.andThen(system -> system.pair("worker2", "broker").calls(10, 90).open(1, 1)));
+    }
+
+    @Test
+    void longPollsAndOneLongQueryAreQuiet() throws Exception {
+        Consumer<CalledSystem> polls = system -> system.pair(OUTSIDE, "nginx").calls(0.4, 25_000).waits(10, 12);
+        isQuiet(VISITORS.andThen(polls), 300, polls.andThen(system -> system.pair(OUTSIDE, "nginx").calls(1, 30)));
+        isQuiet(QUERIES, 200, QUERIES.andThen(system -> system.pair("worker", "db").waits(1, system.seconds)));
+    }
+
+    @Test
+    void missedPacketsAndAStoppedObserverAreNoOutage() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, QUEUE);
+            system.incomplete = true;
+            system.run(120, PRODUCER.andThen(each -> each.pair("api", "broker").fails(ABANDONED, 5)));
+            system.incomplete = false;
+            system.observing = false;
+            system.run(300, QUEUE).observing = true;
+            assertThat(system.run(120, QUEUE).summaries()).isEmpty();
+        }
+    }
+
+    @Test
+    void aLongOutageIsNotLearnedAsUsualUntilItsServerIsRetired() throws Exception {
+        Consumer<CalledSystem> rejected = system -> system.pair("worker", "db").fails(REJECTED, 5);
+        CalledSystem system = after(1, QUERIES).run(3 * 3_600, rejected);
+        assertThat(system.ripe()).hasSize(1);
+        assertThat(system.monitor.conditions("db").get(0).getCounts()).startsWith("From worker to db, 0.0 calls");
+        system.counter.retire(ServiceId.of("db"));
+        system.monitor.retire(ServiceId.of("db"));
+        assertThat(system.run(600, rejected).monitor.symptoms()).isEmpty();
+        assertThat(system.run(180, QUERIES).run(60, each -> each.pair("worker", "db").fails(REFUSED, 5)).ripe())
+                .hasSize(1);
+    }
+
+    @Test
+    void aLatencyThatTheUserHasSetApplies() throws Exception {
+        CalledSystem system = new CalledSystem(1, Map.of("tracing.alerts.services", "{db: {latency: 20ms}}"))
+                .run(180, QUERIES)
+                .run(60, each -> each.pair("worker", "db").calls(20, 60));
+        assertThat(system.summaries()).singleElement().asString().contains("to db are slow");
+    }
+}

@@ -1,0 +1,184 @@
+package io.gossamer.services;
+
+import io.gossamer.config.ConfigException;
+import io.gossamer.config.ConfigLoader;
+import io.gossamer.model.NodeId;
+import io.gossamer.proto.CallFailures;
+import io.gossamer.proto.CallParty;
+import io.gossamer.proto.CallWindow;
+import io.gossamer.services.requests.LoggedRequest;
+import io.gossamer.time.Clock;
+import io.gossamer.topology.CallTotals;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Random;
+import java.util.function.Consumer;
+
+/** Draws the calls of one host, and passes them through the daemon's own judging and counting to a leader, in virtual time. */
+final class CalledSystem implements Clock {
+    static final String OUTSIDE = "";
+    static final String HOST = "h1";
+
+    private static final int WINDOW_SECONDS = 2;
+
+    /** What one pair does in the present window. Rates are per second. */
+    final class Pair {
+        private final CallTotals totals = new CallTotals();
+
+        Pair protocol(String name) {
+            totals.numbers().setProtocol(name);
+            return this;
+        }
+
+        Pair calls(double rate, double millis) {
+            return calls("", rate, millis);
+        }
+
+        Pair calls(String operation, double rate, double millis) {
+            for (int i = draw(rate); i > 0; i--) {
+                totals.addSuccesses(operation, 1);
+                totals.latency().add((long) (1e3 * millis * Math.exp(0.4 * random.nextGaussian())), 1);
+            }
+            return this;
+        }
+
+        Pair fails(CallFailures.Kind kind, double rate) {
+            return fails(kind, "", "", "", rate);
+        }
+
+        Pair fails(CallFailures.Kind kind, String code, String text, String operation, double rate) {
+            int count = draw(rate);
+            if (count > 0) {
+                totals.addFailures(kind, code, text, operation, count);
+            }
+            return this;
+        }
+
+        Pair waits(int calls, double seconds) {
+            totals.waits().add((long) (1e6 * seconds), calls);
+            return this;
+        }
+
+        Pair open(int connections, int polling) {
+            totals.numbers().setOpen(connections).setPolling(polling);
+            return this;
+        }
+
+        Pair closes(double rate, double lifeMillis, int turns, boolean byServer) {
+            for (int i = draw(rate); i > 0; i--) {
+                totals.addClosed((long) (1e3 * lifeMillis * Math.exp(0.3 * random.nextGaussian())), turns, byServer);
+            }
+            return this;
+        }
+    }
+
+    /** By id, the first of each symptom that would notify somebody, and when that was. */
+    final Map<String, Symptom> raised = new LinkedHashMap<>();
+
+    final Map<String, Integer> raisedAfterSeconds = new LinkedHashMap<>();
+    final RequestCounter counter;
+    final ServiceMonitor monitor;
+
+    /** Since the beginning of the present phase. */
+    int seconds;
+
+    boolean observing = true;
+    boolean incomplete;
+
+    private final Random random;
+    private final Map<List<String>, Pair> pairs = new LinkedHashMap<>();
+    private long elapsedSeconds;
+
+    CalledSystem(long seed, Map<String, String> settings) throws ConfigException {
+        random = new Random(seed);
+        ServiceAlertConfig config =
+                ConfigLoader.load(Optional.empty(), Map.of(), settings).section(ServiceAlertConfig.SECTION);
+        counter = new RequestCounter(() -> config, this, Processes.UNKNOWN);
+        monitor = new ServiceMonitor(() -> config, this);
+    }
+
+    /** A callee with a dot in its name is outside the mesh. */
+    Pair pair(String caller, String callee) {
+        return pairs.computeIfAbsent(List.of(caller, callee), first -> new Pair());
+    }
+
+    void logs(String program, double rate, int status) {
+        counter.addLogged(Collections.nCopies(
+                draw(rate), new LoggedRequest("shop", program, "GET /", status, OptionalDouble.empty(), "", "")));
+    }
+
+    CalledSystem run(int duration, Consumer<CalledSystem> traffic) {
+        for (seconds = WINDOW_SECONDS; seconds <= duration; seconds += WINDOW_SECONDS) {
+            elapsedSeconds += WINDOW_SECONDS;
+            pairs.clear();
+            traffic.accept(this);
+            if (observing) {
+                counter.addCalls(window());
+            }
+            RequestCounter.Report report = counter.step(true);
+            if (report.urgent() || elapsedSeconds % 10 == 0) {
+                monitor.receive(new NodeId(1, 1), report.counts().get().build());
+            }
+            monitor.evaluate();
+            for (Symptom symptom : ripe()) {
+                raised.putIfAbsent(symptom.id(), symptom);
+                raisedAfterSeconds.putIfAbsent(symptom.id(), seconds);
+            }
+        }
+        return this;
+    }
+
+    List<Symptom> ripe() {
+        return monitor.symptoms().stream().filter(Symptom::ripe).toList();
+    }
+
+    List<String> summaries() {
+        return new ArrayList<>(raised.values().stream().map(Symptom::summary).toList());
+    }
+
+    private CallWindow window() {
+        CallWindow.Builder window = CallWindow.newBuilder()
+                .setDurationMillis(1_000 * WINDOW_SECONDS)
+                .setWatchedShare(1)
+                .setIncomplete(incomplete);
+        pairs.forEach((ends, pair) -> window.addPairsBuilder()
+                .setCaller(party(ends.get(0)))
+                .setCallee(party(ends.get(1)))
+                .setCounts(pair.totals.build()));
+        return window.build();
+    }
+
+    private static CallParty.Builder party(String name) {
+        CallParty.Builder party = CallParty.newBuilder().setName(name);
+        if (name.isEmpty() || name.contains(".")) {
+            return party;
+        }
+        return name.equals(HOST)
+                ? party.setKind(CallParty.Kind.HOST).setNode(HOST)
+                : party.setKind(CallParty.Kind.PROGRAM).setNode(HOST).setProgram(name);
+    }
+
+    /** A Poisson number for one window. */
+    private int draw(double rate) {
+        int count = 0;
+        for (double at = -Math.log(random.nextDouble()); at < rate * WINDOW_SECONDS; count++) {
+            at -= Math.log(random.nextDouble());
+        }
+        return count;
+    }
+
+    @Override
+    public long monotonicNanos() {
+        return (1_000 + elapsedSeconds) * 1_000_000_000L;
+    }
+
+    @Override
+    public long wallNanos() {
+        return (1_900_000_000L + elapsedSeconds) * 1_000_000_000L;
+    }
+}
