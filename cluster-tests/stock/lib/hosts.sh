@@ -40,7 +40,10 @@ program() { instance "$1" '' "$2" "$3"; }
 add_hosts() {
     local host
     hosts=("$@") mesh_hosts=("$@")
-    for host; do instance "gossamer-$host" '' "$host" 7405; done
+    for host; do
+        instance "gossamer-$host" '' "$host" 7405
+        program "calls-$host" "$host" -
+    done
 }
 
 # Hosts without a daemon.

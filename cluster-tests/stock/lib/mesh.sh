@@ -19,6 +19,16 @@ run_gossamer() {
         GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dos.version=6.8.0 $files" $(gossamer_command) agent
 }
 
+has_observer() { grep -q calls-helper "$state/gossamer/bin/gossamer"; }
+
+# As its service would run it. It reads only the packets of its host's network namespace.
+run_observer() {
+    has_observer || return 0
+    on "$1" install -d -o nobody -g "$daemon_user" -m 2750 /run/gossamer-calls
+    spawn "calls-$1" JAVA_HOME="$java_home" setpriv --reuid nobody --regid nogroup --clear-groups --inh-caps +net_raw --ambient-caps +net_raw \
+        "$state/gossamer/bin/gossamer" calls-helper --directory /run/gossamer-calls --exclude-ports 7401,7403,7404,7405,14318
+}
+
 add_receiver() {
     echo "alerting: {receivers: [{name: ops, type: webhook, url: '$webhook'}]}" | cli "${hosts[0]}" config apply -
 }
@@ -39,6 +49,7 @@ start_mesh() {
         cli "$host" init --config "$state/mesh/$host.yaml" --data-dir "$state/mesh/$host" --cluster "$application" \
             --secret-file "$state/mesh/secret" --advertise "$(address "$host")" --set api.anonymous_ingest=local \
             "${init_options[@]}" "${join[@]}" >/dev/null
+        if has_observer; then start "calls-$host"; fi
         start "gossamer-$host"
         join=(--join "$(address "${hosts[0]}")")
     done

@@ -34,6 +34,7 @@ launch() {
     local name=$1 service=${service_of[$1]} version environment=production declared extra=()
     case $name in
         gossamer-*) run_gossamer "${host_of[$name]}" ;;
+        calls-*) run_observer "${host_of[$name]}" ;;
         *-staging) environment=staging ;;&
         *)
             if [ -z "$service" ]; then

@@ -55,7 +55,8 @@ public record OutageScenario(
             "compose-beta",
             "kubernetes-beta",
             "compose-gamma",
-            "kubernetes-gamma");
+            "kubernetes-gamma",
+            "parcels");
 
     private static final List<String> KEYS = List.of(
             "application",
