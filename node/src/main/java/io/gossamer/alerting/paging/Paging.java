@@ -87,7 +87,10 @@ public final class Paging {
         if (nowNanos >= deadline) {
             return new Outcome.Send();
         }
-        Optional<Relation.Awaits> awaited = context.awaited(alert);
+        // An alert that has gone out has waited already, and its escalation must not wait again.
+        Optional<Relation.Awaits> awaited = context.awaited(alert).filter(any -> alert.getNotificationsList().stream()
+                .noneMatch(message -> !message.getReceiver().equals(LOG)
+                        && Severities.isAtLeast(message.getSeverity(), alert.getSeverity())));
         if (awaited.isPresent()) {
             return new Outcome.Held(deadline, awaited.get().what(), Optional.empty());
         }

@@ -12,6 +12,7 @@ public final class PagingLimits {
     public static final String OBJECTIVE_RULE = "objective_burn";
 
     private static final String FLOOD_RULE = "error_flood";
+    private static final String ERRORS_RULE = "service_errors";
 
     /** The default of {@code tracing.alerts.cause_wait}. */
     public static final Duration CAUSE_WAIT = Duration.ofSeconds(30);
@@ -30,6 +31,9 @@ public final class PagingLimits {
 
     /** Service alerts and floods of errors look back over a window, so they outlast a cause that has recovered. */
     private static final long WINDOW_LOOK_BACK_NANOS = Duration.ofMinutes(2).toNanos();
+
+    /** Failures that are still found after a whole window are new ones. */
+    private static final long FAILURES_LOOK_BACK_NANOS = Duration.ofMinutes(1).toNanos();
 
     /** Most users' rules look back over five minutes. */
     private static final long RULE_LOOK_BACK_NANOS = Duration.ofMinutes(6).toNanos();
@@ -55,7 +59,8 @@ public final class PagingLimits {
                 ? alert.getRule().equals(OBJECTIVE_RULE) ? OBJECTIVE_LOOK_BACK_NANOS : RULE_LOOK_BACK_NANOS
                 : cause.getRule().equals(INCIDENT_RULE) && !alert.getRule().equals(FLOOD_RULE)
                         ? 0
-                        : WINDOW_LOOK_BACK_NANOS;
+                        : alert.getRule().equals(ERRORS_RULE) && !alert.hasUnjudgedSince() && !alert.hasClearSince()
+                        ? FAILURES_LOOK_BACK_NANOS : WINDOW_LOOK_BACK_NANOS;
         return !cause.hasResolvedAt() || nowNanos - cause.getResolvedAt().getStateNanos() < lookBack;
     }
 }

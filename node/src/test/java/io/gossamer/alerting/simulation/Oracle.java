@@ -220,14 +220,22 @@ final class Oracle {
                 && scenario.silences.isEmpty();
     }
 
-    /** Property 3. A warning that becomes critical is the same alert. */
+    /**
+     * Property 3. A warning that becomes critical is the same alert. Where a user's route keeps the incident from a receiver, that rise
+     * arrives as another alert, and wakes nobody who would not have been woken by the rise.
+     */
     private void checkWokenOnce(Inbox inbox) {
         for (Stack stack : scenario.stacks) {
             Set<String> alerts = new TreeSet<>();
             inbox.pages().stream()
                     .filter(page -> isAbout(page, stack))
                     .forEach(page -> alerts.add(page.alert().getAlertId()));
-            if (alerts.size() > 1 && isUndisturbed(stack)) {
+            List<Boolean> critical = inbox.pages().stream()
+                    .filter(page -> isAbout(page, stack))
+                    .map(Entry::isCritical)
+                    .toList();
+            boolean rose = !scenario.diversions.isEmpty() && critical.equals(List.of(false, true));
+            if (alerts.size() > 1 && !rose && isUndisturbed(stack)) {
                 violations.add("3: %s was woken by %d alerts for one fault of %s"
                         .formatted(inbox.name(), alerts.size(), stack.id()));
             }

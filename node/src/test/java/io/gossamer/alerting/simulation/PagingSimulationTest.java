@@ -1,5 +1,7 @@
 package io.gossamer.alerting.simulation;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -24,6 +26,15 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class PagingSimulationTest {
     private static final int SEEDS_LISTED_MAX = 12;
+
+    @ParameterizedTest
+    @ValueSource(longs = {915, 2007, 2091, 2119, 2603, 3319})
+    void rareOverlapsKeepTheProperties(long seed) {
+        Scenario scenario = Scenario.draw(seed);
+        assertThat(Oracle.violations(scenario, new SimulatedMesh(scenario).run()))
+                .withFailMessage(() -> report(scenario))
+                .isEmpty();
+    }
 
     @Test
     void noOutageLosesItsPage() {
