@@ -49,6 +49,7 @@ final class Capture implements AutoCloseable {
     private long dropped;
     private int connectsLeft;
     private boolean incomplete;
+    private boolean lookedAway;
 
     /**
      * @param packetsPerSecond the budget
@@ -87,8 +88,10 @@ final class Capture implements AutoCloseable {
         connectsLeft = CONNECTS_MAX;
         connects.watch(true);
         calls.watch(true);
+        // Binding a socket again takes the kernel some milliseconds.
+        long watchedFrom = lookedAway ? nowMicros() : startMicros;
         long watchedUntil = readUntil(startMicros + WINDOW_MICROS, true);
-        boolean lookedAway = spent >= packetsPerWindow;
+        lookedAway = spent >= packetsPerWindow;
         if (lookedAway) {
             calls.watch(false);
             connects.watch(false);
@@ -100,7 +103,7 @@ final class Capture implements AutoCloseable {
         CallReport.Builder report = CallReport.newBuilder()
                 .setAtMillis(clock.wallMillis())
                 .setDurationMillis((int) ((endMicros - startMicros) / 1_000))
-                .setWatchedShare(lookedAway ? (float) (watchedUntil - startMicros) / (endMicros - startMicros) : 1)
+                .setWatchedShare((float) ((lookedAway ? watchedUntil : endMicros) - watchedFrom) / (endMicros - startMicros))
                 .setIncomplete(incomplete)
                 .setDroppedPackets(dropped)
                 .addAllHostAddresses(host.addresses());

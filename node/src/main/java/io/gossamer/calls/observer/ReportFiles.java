@@ -3,6 +3,7 @@ package io.gossamer.calls.observer;
 import io.gossamer.proto.CallReport;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -24,7 +25,9 @@ public record ReportFiles(Path directory) {
 
     void write(CallReport report) throws IOException {
         Path partial = directory.resolve("report.partial");
-        Files.write(partial, report.toByteArray());
+        try (OutputStream output = Files.newOutputStream(partial)) {
+            report.writeTo(output);
+        }
         Files.move(partial, file(report.getSequence()), StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -20,6 +20,11 @@ public interface Recogniser {
         return false;
     }
 
+    /** Whether the calls that it has not {@linkplain Turn#endCall ended} are sure to be unanswered. They then move to the next turn. */
+    default boolean pairsReplies() {
+        return false;
+    }
+
     /** Whether the data belongs to no turn. It is then not passed on. */
     default boolean isNoise(Segment data) {
         return false;

@@ -12,7 +12,8 @@ public final class Recognisers {
         Recogniser detect(Segment data, boolean fromClient, boolean opening);
     }
 
-    private static final List<Detector> ALL = List.of(Tls::detect);
+    private static final List<Detector> ALL = List.of(
+            Tls::detect, Http::detect, FastCgi::detect, Postgres::detect, MySql::detect, Redis::detect, Smtp::detect);
 
     private Recognisers() {}
 

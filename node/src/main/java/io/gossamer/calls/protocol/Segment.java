@@ -1,5 +1,7 @@
 package io.gossamer.calls.protocol;
 
+import java.nio.charset.StandardCharsets;
+
 /**
  * The data of one packet. Only its beginning is captured, and the bytes are valid only during the call that passes it. Reading beyond
  * what is captured gives -1, so that a cut packet matches nothing.
@@ -48,6 +50,68 @@ public final class Segment {
     /** Big-endian. */
     public long u32(int index) {
         return index >= 0 && index < captured - 3 ? (long) u16(index) << 16 | u16(index + 2) : -1;
+    }
+
+    /** Little-endian, of up to three bytes. */
+    int littleEndian(int index, int size) {
+        if (index < 0 || index > captured - size) {
+            return -1;
+        }
+        int number = 0;
+        for (int i = size - 1; i >= 0; i--) {
+            number = number << 8 | u8(index + i);
+        }
+        return number;
+    }
+
+    /** A number of exactly three digits, such as a status, or -1. */
+    int threeDigits(int index) {
+        return isDigit(index) && isDigit(index + 1) && isDigit(index + 2) && !isDigit(index + 3)
+                ? 100 * u8(index) + 10 * u8(index + 1) + u8(index + 2) - 111 * '0'
+                : -1;
+    }
+
+    boolean isDigit(int index) {
+        return u8(index) >= '0' && u8(index) <= '9';
+    }
+
+    /** A part of it, for a word that nothing separates from what follows. */
+    Segment slice(int from, int to) {
+        int size = Math.max(0, Math.min(to, captured) - from);
+        return new Segment().set(bytes, offset + from, size, size, false);
+    }
+
+    boolean isWhole() {
+        return captured == length;
+    }
+
+    /** The index of the next such byte, or else the end of what is captured. */
+    int find(char wanted, int from) {
+        int at = Math.max(0, from);
+        while (at < captured && bytes[offset + at] != wanted) {
+            at++;
+        }
+        return Math.min(at, captured);
+    }
+
+    /** The index of the text if it lies between the two others, or -1. */
+    int find(String ascii, int from, int to) {
+        for (int at = from; at <= Math.min(to, captured) - ascii.length(); at++) {
+            if (has(at, ascii)) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    boolean contains(String ascii, int from, int to) {
+        return find(ascii, from, to) >= 0;
+    }
+
+    /** As much of the range as is captured. Each byte outside ASCII becomes U+FFFD. */
+    String text(int from, int to) {
+        int size = Math.min(to, captured) - from;
+        return from < 0 || size <= 0 ? "" : new String(bytes, offset + from, size, StandardCharsets.US_ASCII);
     }
 
     public boolean has(int index, String ascii) {

@@ -60,7 +60,8 @@ final class Tls implements Recogniser {
         if (data.u8(0) == HANDSHAKE && data.u8(HEADER) == 1) {
             return new Tls(Stage.HELLO);
         }
-        return !opening && data.u8(0) == DATA && end(data, 0) == data.length() ? new Tls(Stage.OPEN) : null;
+        boolean whole = end(data, 0) == data.length() || isRecord(data, end(data, 0));
+        return !opening && whole && (data.u8(0) == DATA || data.u8(0) == ALERT) ? new Tls(Stage.OPEN) : null;
     }
 
     private static boolean isRecord(Segment data, int at) {
@@ -97,7 +98,12 @@ final class Tls implements Recogniser {
 
     @Override
     public boolean isNoise(Segment data) {
-        return !isInHandshake() && isRecord(data, 0) && isAlert(data, 0) && end(data, 0) == data.length();
+        return !isInHandshake() && isRecord(data, 0) && isAlert(data, 0) && end(data, 0) == data.length() && !isPlainFatalAlert(data);
+    }
+
+    /** Only a handshake has them. In TLS 1.2, a server can send one after the client's last flight. */
+    private static boolean isPlainFatalAlert(Segment data) {
+        return isRecord(data, 0) && data.u8(0) == ALERT && size(data, 0) == 2 && data.u8(HEADER) == 2 && data.length() == HEADER + 2;
     }
 
     private static boolean isAlert(Segment data, int record) {
@@ -111,6 +117,8 @@ final class Tls implements Recogniser {
             readServerName(data, turn);
         } else if (stage == Stage.SERVER_HELLO) {
             readLastFlight(data, turn);
+        } else if (isPlainFatalAlert(data)) {
+            turn.expectNoReply();
         } else if (isRecord(data, 0) && data.u8(0) == DATA) {
             turn.setCalls(1);
         }
@@ -140,11 +148,11 @@ final class Tls implements Recogniser {
 
     @Override
     public void onReply(Segment data, Turn turn) {
-        if (isInHandshake() && isRecord(data, 0) && data.u8(0) == ALERT && data.u8(HEADER) == 2) {
+        if (isPlainFatalAlert(data)) {
             fail("the server", data, 0, turn);
         } else if (stage == Stage.HELLO && !isRecord(data, 0) && data.captured() >= HEADER) {
             stage = Stage.OPEN;
-            turn.fail(CallFailures.Kind.HANDSHAKE, "not TLS", "the server does not speak TLS");
+            turn.fail(CallFailures.Kind.HANDSHAKE, "not TLS", () -> "the server does not speak TLS");
         } else if (stage == Stage.HELLO) {
             stage = Stage.SERVER_HELLO;
         } else if (stage == Stage.TICKETS) {
@@ -175,7 +183,7 @@ final class Tls implements Recogniser {
         turn.fail(
                 CallFailures.Kind.HANDSHAKE,
                 reason.isEmpty() ? "alert" : reason,
-                sender + " ends the TLS handshake" + (reason.isEmpty() ? "" : ": " + reason));
+                () -> sender + " ends the TLS handshake" + (reason.isEmpty() ? "" : ": " + reason));
     }
 
     private static void readServerName(Segment hello, Turn turn) {
@@ -192,11 +200,7 @@ final class Tls implements Recogniser {
         }
         int length = hello.u16(at + 7);
         if (hello.u16(at) == 0 && length > 0 && at + 9 + length <= hello.captured()) {
-            StringBuilder name = new StringBuilder(length);
-            for (int i = 0; i < length; i++) {
-                name.append((char) hello.u8(at + 9 + i));
-            }
-            turn.setServerName(name.toString());
+            turn.setServerName(hello.text(at + 9, at + 9 + length));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gossamer.calls.protocol;
 
 import io.gossamer.proto.CallFailures;
+import java.util.function.Supplier;
 
 /**
  * What a recogniser may say of the present turn of its connection. Left alone, a turn is one successful call that lasts from the
@@ -8,31 +9,63 @@ import io.gossamer.proto.CallFailures;
  * A new connection begins with a turn that is no call, in which the server may greet.
  */
 public interface Turn {
-    /** A route, a command or a statement's verb. It leaves the observer, so it must hold no value. */
-    void setOperation(String name);
+    /** Whether the client's data that is being read begins the turn. */
+    boolean isNew();
 
-    /** How many calls it stands for: 0 for a step of a login or a handshake, and more than 1 for a pipeline. */
+    /** Whether it stands for a call (1), or for a step of a login or a handshake (0). */
     void setCalls(int count);
+
+    /**
+     * Adds a call to the turn, in place of the one that it begins with. A pipeline has several.
+     *
+     * @param operation a command, a statement's verb or empty. It leaves the observer, so it must hold no value.
+     */
+    void addCall(String operation);
+
+    /** Adds a request that has a reply and can fail, but is no call. */
+    void addStep(String operation);
+
+    /** Names the call that is being answered, unless it has a name. */
+    void nameCall(String operation);
+
+    /** Names the call after its route. The path has no query. */
+    void setRoute(String method, String path);
+
+    /** The reply shows that the path exists. Only such paths get a route of their own. */
+    void confirmRoute();
+
+    /** One reply is complete, so what follows concerns the next call or step. */
+    void endCall();
+
+    /** Whether a call or step has not been ended. */
+    boolean hasOpenCall();
+
+    /** The server will not run the calls after the one that is being answered. */
+    void skipRemainingCalls();
 
     /** The server answers only when it has something to say, so the duration means nothing. */
     void mayWait();
 
-    /** The client expects no reply, as when it says goodbye. */
+    /** The client expects no reply to this data, as when it says goodbye. An earlier call that waits goes on waiting. */
     void expectNoReply();
 
-    /** What the server has sent so far is not the answer, so the call still waits. */
+    /** What the server has just sent is not the answer. A call that was waiting still waits. */
     void keepWaiting();
 
     /** What the server has just sent may not be the answer. If it sends more in this turn, that is. */
     void doubtAnswer();
 
     /**
-     * One of its calls has failed. This also counts for a turn that is no call, and after the turn has been counted.
+     * The call that is being answered has failed. This also counts for a turn that is no call, and after the turn has been counted.
      *
      * @param code such as a status, or empty
-     * @param text the server's own words without any value, or empty
+     * @param text gives the server's own words without any value. It is asked at once or never, and for few failures of a kind.
      */
-    void fail(CallFailures.Kind kind, String code, String text);
+    void fail(CallFailures.Kind kind, String code, Supplier<String> text);
+
+    default void fail(CallFailures.Kind kind, String code) {
+        fail(kind, code, () -> "");
+    }
 
     /** The connection has no more calls after this turn, as with a WebSocket, a subscription or replication. */
     void becomeStream();

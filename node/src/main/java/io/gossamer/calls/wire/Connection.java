@@ -44,6 +44,8 @@ final class Connection {
     private long clientDataMicros;
     private boolean resending;
     private boolean unsure;
+    private boolean heardServer;
+    private boolean missedServer;
     private @Nullable CallTotals row;
     private long rowWindow;
 
@@ -96,7 +98,12 @@ final class Connection {
         return isNew && syn.sequence == synSequence;
     }
 
+    boolean isConnecting() {
+        return state == State.CONNECTING;
+    }
+
     void add(Packet packet, boolean fromClient) {
+        heardServer |= !fromClient;
         if (state == State.CONNECTING || state == State.OVERDUE) {
             addWhileConnecting(packet, fromClient);
         } else if (!packet.has(Packet.SYN)) {
@@ -168,8 +175,12 @@ final class Connection {
             return;
         }
         lastMicros = packet.micros;
+        unsure = false;
+        missedServer |= fromClient && unseen > 0;
+        // A reset that acknowledges nothing is a closed socket's response to a packet, which may have been the reply.
+        boolean blind = fromClient && !packet.has(Packet.ACK);
         // A FIN takes up a number.
-        if (state == State.OPEN ? skipped != 0 || unseen > 0 : skipped < 0 || skipped > 1 || unseen > 1) {
+        if (state == State.OPEN ? skipped != 0 || unseen > 0 || blind : skipped < 0 || skipped > 1 || unseen > 1) {
             conversation.onGap(skipped != 0);
         }
         clientNext = fromClient ? packet.sequence + packet.length : clientNext + Math.max(0, unseen);
@@ -179,7 +190,8 @@ final class Connection {
         }
         if (closes && state == State.OPEN) {
             state = State.CLOSED;
-            conversation.onClose(!fromClient, packet.has(Packet.RST), packet.micros);
+            boolean reset = packet.has(Packet.RST);
+            conversation.onClose(!fromClient, reset, !fromClient && !reset && packet.acknowledged - requestStart <= 0, packet.micros);
             if (isNew && conversation.hasSpoken()) {
                 row(packet.micros).addClosed(packet.micros - startMicros, conversation.turns(), !fromClient);
             }
@@ -213,14 +225,21 @@ final class Connection {
         if (state == State.CONNECTING || state == State.OVERDUE) {
             return endWindowWhileConnecting(nowMicros, quietMicros);
         }
-        if (state == State.CLOSED || quietMicros > idleMicros) {
+        // A young connection has probably closed while packets were missed.
+        boolean lost = unsure && isNew && lastMicros - startMicros < WireLimits.SHORT_LIFE;
+        if (state == State.CLOSED || quietMicros > idleMicros || lost) {
             boolean over = quietMicros > WireLimits.COPY;
             if (over) {
                 conversation.onGap(false);
             }
             return over;
         }
-        findOwner();
+        if (quietMicros < WireLimits.OWNER_SEARCH) {
+            findOwner();
+        }
+        if (!heardServer && (isNew || missedServer)) {
+            conversation.doubtWait(); // the replies take another route
+        }
         conversation.endWindow(nowMicros, resending);
         return false;
     }
@@ -252,8 +271,17 @@ final class Connection {
         return !conversation.hasSpoken();
     }
 
-    void noteGreeting() {
-        table.servers.add(server).speaksFirst = true;
+    /** Notes which side spoke first. */
+    void noteGreeting(boolean byServer) {
+        table.servers.add(server).speaksFirst = byServer;
+    }
+
+    String route(String pattern, boolean exists, long nowMicros) {
+        return table.sites.route(server, pattern, exists, nowMicros);
+    }
+
+    boolean wantsText(CallTotals totals, String code, String operation) {
+        return table.rows.wantsText(totals, code, operation);
     }
 
     boolean expectsGreeting() {

@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the calls in a host's packets. A packet appears once on each interface that it crosses, and address translation changes its
@@ -25,6 +26,7 @@ public final class ConnectionTable {
     final Host host;
     final Servers servers;
     final Rows rows;
+    final Sites sites = new Sites();
 
     private final Lookups lookups;
     private final Packet packet = new Packet();
@@ -61,6 +63,9 @@ public final class ConnectionTable {
     private void addTcp() {
         Path path = paths.get(packet.tuple);
         boolean opens = packet.has(Packet.SYN) && !packet.has(Packet.ACK);
+        if (path == null && !opens && packet.length == 0 && packet.has(Packet.ACK)) {
+            path = pathOfAnswer();
+        }
         if (path == null || (opens && !path.connection().beganWith(packet))) {
             boolean carriesData = packet.length > 1 && packet.has(Packet.ACK) && !packet.has(Packet.SYN);
             if (!(opens || carriesData) || !hasRoom(opens)) {
@@ -86,8 +91,31 @@ public final class ConnectionTable {
         return room;
     }
 
+    private static int slot(int sequence) {
+        return sequence * 0x9e37_79b9 >>> 16 & (FIRST_PACKETS - 1);
+    }
+
+    /** After a redirect to the same host, the answer to a SYN is seen only with other addresses than the SYN had. */
+    private @Nullable Path pathOfAnswer() {
+        FirstPacket syn = firstPackets[slot(packet.acknowledged - 1)];
+        if (syn == null
+                || !(packet.has(Packet.SYN) || packet.has(Packet.RST))
+                || syn.sequence() != packet.acknowledged - 1
+                || !syn.path().connection().isNew()
+                || Math.abs(packet.micros - syn.micros()) >= WireLimits.COPY
+                || !hasRoom(false)) {
+            return null;
+        }
+        Path path = new Path(packet.tuple.copy(), false, syn.path().connection());
+        if (path.connection().isConnecting()) {
+            path.connection().addTranslation(packet, false);
+        }
+        paths.put(path.tuple(), path);
+        return path;
+    }
+
     private Path newPath(boolean opens) {
-        int slot = packet.sequence * 0x9e37_79b9 >>> 16 & (FIRST_PACKETS - 1);
+        int slot = slot(packet.sequence);
         FirstPacket earlier = firstPackets[slot];
         if (earlier != null
                 && earlier.sequence() == packet.sequence
@@ -123,6 +151,7 @@ public final class ConnectionTable {
         }
         silent = (int) connections.stream().filter(Connection::isSilent).count();
         lookups.endWindow(nowMicros);
+        sites.endWindow(nowMicros);
         rows.drainTo(report);
     }
 }

@@ -6,7 +6,9 @@ import io.gossamer.calls.protocol.Segment;
 import io.gossamer.calls.protocol.Turn;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
+import io.gossamer.text.Routes;
 import io.gossamer.topology.CallTotals;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The turns of one connection, in which the client speaks and the server answers. It gets each byte once, and in order. */
@@ -40,22 +42,31 @@ final class Conversation implements Turn {
     private boolean consumes;
     private int bursts;
     private int turns;
+
+    /** How many turns there had been when bytes were last missed, or -1. */
+    private int turnsAtGap;
+
     private long waitedMicros;
     private long firstMicros;
     private long nowMicros;
 
     // The present turn.
-    private String operation = "";
-    private int calls;
-    private int failures;
+    private final TurnCalls calls = new TurnCalls();
+    private String pattern = "";
     private boolean untimed;
     private boolean doubted;
     private boolean unsure;
     private boolean noReply;
+    private boolean saidGoodbye;
     private long beganMicros;
     private long askedMicros;
     private long messageMicros;
     private long answeredMicros;
+
+    // The data that is being read.
+    private boolean begins;
+    private boolean ignored;
+    private boolean justAnswered;
 
     Conversation(Connection connection) {
         this.connection = connection;
@@ -63,17 +74,17 @@ final class Conversation implements Turn {
 
     /** The connection has just opened. */
     void open(long micros) {
-        begin(micros);
+        begin(micros, false);
+        turnsAtGap = -1;
         state = State.GREETING;
-        calls = 0;
+        calls.set(false);
     }
 
-    private void begin(long micros) {
+    private void begin(long micros, boolean carriesOver) {
         state = State.WAITING;
-        operation = "";
-        calls = 1;
-        failures = 0;
-        untimed = false;
+        calls.begin(carriesOver);
+        pattern = "";
+        untimed &= carriesOver;
         doubted = false;
         unsure = false;
         noReply = false;
@@ -93,30 +104,49 @@ final class Conversation implements Turn {
 
     /** Returns whether the data begins a turn. */
     boolean onRequest(Packet packet) {
-        Segment data = packet.data(!afterGap && (!clientSpokeLast || state != State.WAITING));
-        nowMicros = packet.micros;
-        if (stream || (recogniser != null && recogniser.isNoise(data))) {
+        if (stream) {
             return false;
         }
-        boolean begins = state != State.WAITING;
-        if (begins) {
-            finish();
-            begin(nowMicros);
-        } else if (nowMicros - askedMicros >= WireLimits.PAUSE || nowMicros - messageMicros >= WireLimits.SHORT_LIFE) {
-            messageMicros = nowMicros;
-            CallCounts.Builder numbers = row().numbers();
-            numbers.setOneWay(numbers.getOneWay() + (calls > 0 ? 1 : 0));
-        }
-        beganMicros = calls == 0 ? nowMicros : beganMicros;
-        askedMicros = nowMicros;
+        begins = state != State.WAITING || noReply;
+        Segment data = packet.data(!afterGap && (!clientSpokeLast || begins));
+        nowMicros = packet.micros;
         Recogniser reader = recogniser(data, true, !clientSpoke);
+        saidGoodbye = reader != null && reader.isNoise(data);
+        if (saidGoodbye) {
+            return false;
+        }
+        if (state == State.GREETING) {
+            connection.noteGreeting(false);
+        }
+        if (begins) {
+            boolean carriesOver = state == State.ANSWERED && reader != null && reader.pairsReplies() && calls.canKeepOpen();
+            finish(carriesOver);
+            begin(nowMicros, carriesOver);
+        }
         clientSpoke = true;
         clientSpokeLast = true;
         afterGap = false;
+        ignored = false;
+        int callsBefore = calls.count();
         if (reader != null) {
             reader.onRequest(data, this);
         }
+        if (!begins && !ignored) {
+            continueTurn(callsBefore);
+        }
         return begins;
+    }
+
+    /** The client has spoken again before it had an answer. */
+    private void continueTurn(int callsBefore) {
+        if (callsBefore == 0 || (!isOpaque() && calls.count() == callsBefore)) {
+            beganMicros = nowMicros; // the server has had nothing to answer, as during an upload
+        } else if (nowMicros - askedMicros >= WireLimits.PAUSE || nowMicros - messageMicros >= WireLimits.SHORT_LIFE) {
+            messageMicros = nowMicros;
+            CallCounts.Builder numbers = row().numbers();
+            numbers.setOneWay(numbers.getOneWay() + 1);
+        }
+        askedMicros = nowMicros;
     }
 
     /** @param answers false if it was sent before the present request arrived */
@@ -126,10 +156,9 @@ final class Conversation implements Turn {
         if (stream || (recogniser != null && recogniser.isNoise(data))) {
             return;
         }
-        if (state == State.GREETING) {
-            connection.noteGreeting();
-        }
-        if ((state == State.GREETING || state == State.WAITING || doubted) && answers) {
+        boolean greets = state == State.GREETING && nowMicros - beganMicros < WireLimits.SHORT_LIFE;
+        justAnswered = (state == State.GREETING || state == State.WAITING || doubted) && answers;
+        if (justAnswered) {
             state = State.ANSWERED;
             answeredMicros = nowMicros;
             doubted = false;
@@ -140,6 +169,9 @@ final class Conversation implements Turn {
         afterGap = false;
         if (reader != null) {
             reader.onReply(data, this);
+        }
+        if (greets && calls.failures() == 0) {
+            connection.noteGreeting(true);
         }
     }
 
@@ -153,7 +185,10 @@ final class Conversation implements Turn {
 
     /** Bytes were missed, so a call that waits may have been answered. */
     void onGap(boolean inTheNextData) {
-        finish();
+        finish(false);
+        turnsAtGap = turns;
+        calls.begin(false);
+        pattern = "";
         afterGap = inTheNextData;
         if (recogniser != null) {
             recogniser.onGap();
@@ -165,31 +200,38 @@ final class Conversation implements Turn {
         unsure = true;
     }
 
-    void onClose(boolean byServer, boolean reset, long micros) {
+    /** @param crossed whether the server closed before the present request arrived */
+    void onClose(boolean byServer, boolean reset, boolean crossed, long micros) {
         nowMicros = micros;
         long waited = micros - askedMicros;
         if (recogniser != null && recogniser.isInHandshake() && !(state == State.WAITING && !byServer)) {
             fail(
                     CallFailures.Kind.HANDSHAKE,
                     byServer ? "closed by the server" : "closed by the client",
-                    (byServer ? "the server" : "the client") + " closes the connection during the TLS handshake");
+                    () -> (byServer ? "the server" : "the client") + " closes the connection during the TLS handshake");
         } else if (state == State.GREETING) {
             if (byServer && waited < WireLimits.SHORT_LIFE) {
-                fail(CallFailures.Kind.DROPPED, "", "");
+                fail(CallFailures.Kind.DROPPED, "");
             } else if (!byServer && connection.expectsGreeting() && waited >= WireLimits.GOODBYE) {
-                fail(CallFailures.Kind.ABANDONED, "", "");
+                fail(CallFailures.Kind.ABANDONED, "");
             }
-        } else if (awaitsAnswer() && failures == 0) {
-            boolean goodbye = waited < WireLimits.GOODBYE && (!byServer || (isOpaque() && turns > 0 && !reset));
-            if (!goodbye) {
-                fail(byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED, "", "");
-                row().latency().add(waited, 1);
+        } else if (awaitsAnswer() && calls.failures() == 0) {
+            // A server may close an idle connection at any time, and its clients then send the request again.
+            boolean wasIdle = crossed && (turns > 0 || turnsAtGap >= 0);
+            if (!wasIdle && !(waited < WireLimits.GOODBYE && (!byServer || mayBeGoodbye(reset)))) {
+                fail(byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED, "");
+                row().latency().add(Math.max(0, waited), 1);
             } else if (!byServer && !reset) {
                 unsure = true; // it may still be listening
                 return;
             }
         }
-        finish();
+        finish(false);
+    }
+
+    /** Whether the client's last words may have asked the server to close. After a gap, it may have closed already. */
+    private boolean mayBeGoodbye(boolean reset) {
+        return isOpaque() && (saidGoodbye || turns == turnsAtGap || (turns > 0 && !reset));
     }
 
     private boolean isOpaque() {
@@ -202,20 +244,19 @@ final class Conversation implements Turn {
                 && !stream
                 && !noReply
                 && !untimed
-                && (calls > 0 || !isOpaque() || (recogniser != null && recogniser.isInHandshake()));
+                && (calls.count() > 0 || !isOpaque() || (recogniser != null && recogniser.isInHandshake()));
     }
 
-    private void finish() {
-        if (state == State.ANSWERED && (calls > 0 || failures > 0)) {
+    /** @param keepsOpenCalls whether the calls that have had no reply of their own are left for the next turn */
+    private void finish(boolean keepsOpenCalls) {
+        if (state == State.ANSWERED && (calls.count() > 0 || calls.failures() > 0)) {
             CallTotals row = row();
             long micros = Math.max(0, answeredMicros - askedMicros);
             turns++;
             waitedMicros += micros;
-            if (calls > failures) {
-                row.addSuccesses(operation, calls - failures);
-            }
+            int ended = calls.addSuccessesTo(row, keepsOpenCalls) + calls.failures();
             if (!untimed) {
-                row.latency().add(micros, Math.max(calls, failures));
+                row.latency().add(micros, ended);
             }
         }
         state = State.IDLE;
@@ -226,7 +267,7 @@ final class Conversation implements Turn {
     void endWindow(long micros, boolean resending) {
         nowMicros = micros;
         if (state == State.ANSWERED && !doubted && micros - answeredMicros >= WireLimits.PAUSE) {
-            finish();
+            finish(false);
         }
         CallTotals row = row();
         CallCounts.Builder numbers = row.numbers();
@@ -255,13 +296,61 @@ final class Conversation implements Turn {
     }
 
     @Override
-    public void setOperation(String name) {
-        operation = name;
+    public boolean isNew() {
+        return begins;
     }
 
     @Override
     public void setCalls(int count) {
-        calls = count;
+        calls.set(count > 0);
+    }
+
+    @Override
+    public void addCall(String operation) {
+        calls.add(operation, true);
+    }
+
+    @Override
+    public void addStep(String operation) {
+        calls.add(operation, false);
+    }
+
+    @Override
+    public void nameCall(String operation) {
+        if (calls.operation().isEmpty()) {
+            calls.setOperation(operation);
+        }
+    }
+
+    @Override
+    public void setRoute(String method, String path) {
+        String folded = Routes.pattern(method, path);
+        String route = connection.route(folded, false, nowMicros);
+        pattern = route.equals(folded) ? "" : folded;
+        calls.setOperation(route);
+    }
+
+    @Override
+    public void confirmRoute() {
+        if (!pattern.isEmpty()) {
+            calls.setOperation(connection.route(pattern, true, nowMicros));
+            pattern = "";
+        }
+    }
+
+    @Override
+    public void endCall() {
+        calls.end();
+    }
+
+    @Override
+    public boolean hasOpenCall() {
+        return calls.hasOpen();
+    }
+
+    @Override
+    public void skipRemainingCalls() {
+        calls.dropRest();
     }
 
     @Override
@@ -272,24 +361,28 @@ final class Conversation implements Turn {
 
     @Override
     public void expectNoReply() {
-        noReply = true;
-        calls = 0;
+        ignored = true;
+        if (begins && !calls.isListed()) {
+            noReply = true;
+            calls.set(false);
+        }
     }
 
     @Override
     public void keepWaiting() {
-        state = state == State.ANSWERED ? State.WAITING : state;
+        state = justAnswered ? State.WAITING : state;
     }
 
     @Override
     public void doubtAnswer() {
-        doubted = state == State.ANSWERED;
+        doubted = justAnswered;
     }
 
     @Override
-    public void fail(CallFailures.Kind kind, String code, String text) {
-        failures++;
-        row().addFailures(kind, code, text, operation, 1);
+    public void fail(CallFailures.Kind kind, String code, Supplier<String> text) {
+        CallTotals row = row();
+        String operation = calls.fail();
+        row.addFailures(kind, code, connection.wantsText(row, code, operation) ? text.get() : "", operation, 1);
     }
 
     @Override

@@ -17,6 +17,7 @@ final class Lookups {
         final Endpoint server;
         final String name;
         final long micros;
+        long lastSentMicros;
         boolean done;
 
         Lookup(HostAddress client, Endpoint server, String name, long micros) {
@@ -24,6 +25,7 @@ final class Lookups {
             this.server = server;
             this.name = name;
             this.micros = micros;
+            lastSentMicros = micros;
         }
     }
 
@@ -43,25 +45,38 @@ final class Lookups {
             long key = (long) message.id() << 32 | Integer.toUnsignedLong(message.question());
             Lookup known = lookups.get(key);
             boolean query = packet.kind == Packet.Kind.UDP && !message.isReply();
-            if (query && known == null && packet.tuple.destinationPort == PORT) {
-                open(key, packet, message);
+            if (query && packet.tuple.destinationPort == PORT) {
+                if (known == null || known.done || isReplaced(known, packet)) {
+                    open(key, packet, message);
+                }
             } else if (!query && known != null && !known.done) {
                 close(known, packet, message);
             }
         });
     }
 
+    /** A resolver that gives up on one server sends the same query to the next. */
+    private boolean isReplaced(Lookup lookup, Packet query) {
+        boolean again = query.micros - lookup.lastSentMicros > WireLimits.COPY;
+        lookup.lastSentMicros = query.micros;
+        if (!again || query.destination().equals(lookup.server) || !query.source().address().equals(lookup.client)) {
+            return false;
+        }
+        fail(lookup, CallFailures.Kind.UNREACHABLE, "");
+        return true;
+    }
+
     private void open(long key, Packet packet, DnsMessage query) {
         if (lookups.size() >= WireLimits.LOOKUPS_MAX) {
             lookups.values().removeIf(lookup -> lookup.done);
-        }
-        if (lookups.size() >= WireLimits.LOOKUPS_MAX) {
-            rows.noteUntracked(true);
-            forgetWaits();
+            if (lookups.size() > WireLimits.LOOKUPS_MAX / 2) {
+                rows.noteUntracked(true);
+                forgetWaits();
+            }
         }
         HostAddress client = packet.source().address();
         // What strangers look up is their own business.
-        String name = rows.isNear(client) ? query.name() : "";
+        String name = rows.isNear(client) && query.name().length() <= WireLimits.NAME_LENGTH_MAX ? query.name() : "";
         lookups.put(key, new Lookup(client, packet.destination(), name, packet.micros));
     }
 

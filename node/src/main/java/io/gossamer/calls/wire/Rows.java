@@ -5,7 +5,9 @@ import io.gossamer.proto.CallReport;
 import io.gossamer.topology.CallTotals;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The counts of the present window, by client and server. */
@@ -17,9 +19,12 @@ final class Rows {
             Endpoint server,
             @Nullable Endpoint backend) {}
 
+    private record Quoted(CallTotals row, String code, String operation) {}
+
     private final Host host;
     private final Servers servers;
     private final Map<Key, CallTotals> rows = new LinkedHashMap<>();
+    private final Set<Quoted> quoted = new HashSet<>();
     private CallTotals discarded = new CallTotals();
     private int unknownServers;
     private long untracked;
@@ -40,6 +45,11 @@ final class Rows {
     void noteUntracked(boolean losesCalls) {
         untracked++;
         incomplete |= losesCalls;
+    }
+
+    /** Masking a text is costly, so only the first failure of a kind in a row is quoted. */
+    boolean wantsText(CallTotals row, String code, String operation) {
+        return quoted.size() < WireLimits.TEXTS_MAX && quoted.add(new Quoted(row, code, operation));
     }
 
     CallTotals of(
@@ -90,7 +100,7 @@ final class Rows {
     /** Ends the window. */
     void drainTo(CallReport.Builder report) {
         rows.forEach((key, totals) -> {
-            CallReport.Row.Builder row = report.addRowsBuilder()
+            CallReport.Row.Builder row = CallReport.Row.newBuilder()
                     .setClient(key.client() == null ? "" : text(key.client()))
                     .setServer(text(key.server().address()))
                     .setPort(key.server().port())
@@ -103,9 +113,11 @@ final class Rows {
                 row.setBackend(text(key.backend().address()))
                         .setBackendPort(key.backend().port());
             }
+            report.addRows(row);
         });
         report.setIncomplete(report.getIncomplete() || incomplete).setUntracked(untracked);
         rows.clear();
+        quoted.clear();
         discarded = new CallTotals();
         unknownServers = 0;
         incomplete = false;

@@ -28,6 +28,27 @@ public final class WireLimits {
 
     static final int LOOKUPS_MAX = 4_096;
 
+    /** A longer name that is looked up is left out, because it is more likely to carry data than to name a server. */
+    static final int NAME_LENGTH_MAX = 128;
+
+    /** Web servers whose routes are learnt. Calls to others are named by their method alone. */
+    static final int SITES_MAX = 128;
+
+    /** For each of them, the paths that have succeeded, but not yet often enough to be routes. */
+    static final int ROUTE_CANDIDATES_MAX = 200;
+
+    /** The failures of one window whose text is looked at. */
+    static final int TEXTS_MAX = 500;
+
+    /** The calls of one pipeline that keep their names. They are the bits of an {@code int}. */
+    static final int PIPELINE_MAX = Integer.SIZE;
+
+    /** A path becomes a route only by its successes within this time. */
+    static final long ROUTE_LEARNING = 600_000_000;
+
+    /** The socket of a connection is looked up again for this long after each packet, until it is found. */
+    static final long OWNER_SEARCH = 4_000_000;
+
     /** Two SYNs have then had no answer, which the loss of one packet does not explain. */
     static final long CONNECT_TIMEOUT = 2_500_000;
 

@@ -11,6 +11,7 @@ import io.gossamer.time.Clock;
 import io.gossamer.topology.Product;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import io.gossamer.text.Routes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package io.gossamer.services.requests;
 
 import io.gossamer.storage.trace.Origin;
+import io.gossamer.text.Routes;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -29,7 +30,7 @@ public record LoggedRequest(
     public static final int ABANDONED = 499;
 
     /** Follows the method in the route of the paths that have none of their own. */
-    public static final String OTHER_PATHS = " /*";
+    public static final String OTHER_PATHS = Routes.OTHER_PATHS;
 
     public LoggedRequest(
             String service,

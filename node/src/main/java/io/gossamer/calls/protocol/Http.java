@@ -1,0 +1,116 @@
+package io.gossamer.calls.protocol;
+
+import io.gossamer.proto.CallFailures;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the request lines and the statuses of HTTP/1 (RFC 9112). It quotes nothing. */
+final class Http implements Recogniser {
+    static final Words METHODS = new Words("""
+            GET HEAD POST PUT PATCH DELETE OPTIONS CONNECT TRACE QUERY PURGE PROPFIND PROPPATCH MKCOL COPY MOVE LOCK UNLOCK REPORT""");
+
+    private static final int SWITCHING_PROTOCOLS = 101;
+    private static final int NOT_MODIFIED = 304;
+    private static final int REQUEST_TIMEOUT = 408;
+
+    /** Of the request that awaits its status. It is empty if the request line was not seen. */
+    private @Nullable String method;
+
+    static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
+        if (fromClient) {
+            return methodOf(data).isEmpty() ? null : new Http();
+        }
+        // The reply to a request that is not HTTP. A connection that stays silent is told that its time is up.
+        int status = statusAt(data, 0);
+        if (!opening || status < 0 || status == REQUEST_TIMEOUT) {
+            return null;
+        }
+        Http http = new Http();
+        http.method = "";
+        return http;
+    }
+
+    /** Empty unless a request line begins here. */
+    private static String methodOf(Segment data) {
+        String method = METHODS.at(data, 0);
+        if (method.isEmpty() || !data.has(0, method) || data.u8(method.length()) != ' ') {
+            return "";
+        }
+        int targetEnd = data.find(' ', method.length() + 1);
+        boolean cut = targetEnd + " HTTP/1.".length() > data.captured() && !data.isWhole();
+        return data.has(targetEnd, " HTTP/1.") || (cut && data.u8(method.length() + 1) == '/') ? method : "";
+    }
+
+    private static int statusAt(Segment data, int at) {
+        int status = data.has(at, "HTTP/1.") && data.u8(at + 8) == ' ' ? data.threeDigits(at + 9) : -1;
+        return status >= 100 && status < 600 ? status : -1;
+    }
+
+    @Override
+    public String protocol() {
+        return "http";
+    }
+
+    @Override
+    public void onRequest(Segment data, Turn turn) {
+        if (!turn.isNew()) {
+            return;
+        }
+        method = methodOf(data);
+        if (method.isEmpty()) {
+            turn.expectNoReply(); // perhaps the rest of a body, which the server has answered early
+        } else {
+            int start = method.length() + 1;
+            turn.setRoute(method, path(data, start, data.find(' ', start)));
+        }
+    }
+
+    /** The path of a request's target, without a proxy's scheme and host and without the query. */
+    static String path(Segment data, int start, int end) {
+        int from = data.has(start, "http://") ? Math.min(end, data.find('/', start + "http://".length())) : start;
+        int to = from;
+        while (to < end && to < data.captured() && "?#;".indexOf(data.u8(to)) < 0) {
+            to++;
+        }
+        return data.u8(from) == '/' && to < data.captured() ? data.text(from, to) : "/*";
+    }
+
+    @Override
+    public void onReply(Segment data, Turn turn) {
+        int at = 0;
+        int status = statusAt(data, at);
+        if (method == null || status < 0) {
+            return;
+        }
+        while (status >= 100 && status < 200 && status != SWITCHING_PROTOCOLS) {
+            int blank = data.find("\r\n\r\n", at, data.captured());
+            at = blank < 0 ? data.captured() : blank + 4;
+            status = statusAt(data, at);
+        }
+        if (status < 0) {
+            turn.keepWaiting();
+            return;
+        }
+        turn.setCalls(1);
+        count(method, status, turn);
+        if (status == SWITCHING_PROTOCOLS && data.contains(": h2c\r", at, data.captured())) {
+            turn.handOver();
+        } else if (status == SWITCHING_PROTOCOLS || (method.equals("CONNECT") && status < 300)) {
+            turn.becomeStream();
+        }
+        method = null;
+    }
+
+    /** Many sites redirect every unknown page, so that does not show that a page exists. */
+    static void count(String method, int status, Turn turn) {
+        if (status >= 400) {
+            turn.fail(status >= 500 ? CallFailures.Kind.ERROR : CallFailures.Kind.REJECTED, Integer.toString(status));
+        } else if (status < 300 || status == NOT_MODIFIED || !(method.equals("GET") || method.equals("HEAD"))) {
+            turn.confirmRoute();
+        }
+    }
+
+    @Override
+    public void onGap() {
+        method = null;
+    }
+}

@@ -1,0 +1,231 @@
+package io.gossamer.calls.protocol;
+
+import io.gossamer.proto.CallFailures;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the protocol of MySQL and MariaDB. A call is a query, one run of a prepared statement, or a ping. */
+final class MySql implements Recogniser {
+    /** A packet begins with its length in three bytes, and its number within the command. */
+    private static final int HEADER = 4;
+
+    private static final int QUIT = 0x01;
+    private static final int QUERY = 0x03;
+    private static final int PING = 0x0e;
+    private static final int BINLOG_DUMP = 0x12;
+    private static final int PREPARE = 0x16;
+    private static final int EXECUTE = 0x17;
+    private static final int SEND_LONG_DATA = 0x18;
+    private static final int CLOSE = 0x19;
+    private static final int BINLOG_DUMP_GTID = 0x1e;
+    private static final int BULK_EXECUTE = 0xfa;
+
+    /** MariaDB's clients can run a statement before they know its id. */
+    private static final int LAST_PREPARED = 0xff_ffff;
+
+    private static final int OK = 0;
+    private static final int GREETING = 10;
+    private static final int ERR = 0xff;
+    private static final int PROGRESS = 0xffff;
+
+    private static final int SSL_REQUEST_LENGTH = 32;
+    private static final int CLIENT_COMPRESS = 0x20;
+    private static final int CLIENT_SSL = 0x800;
+
+    /** Disks, memory, connections, damaged tables, locks and time limits, read-only modes, shutdowns, and ProxySQL without a server. */
+    private static final Set<Integer> SERVER_ERRORS = Set.of(
+            3, 5, 126, 144, 145, 1004, 1015, 1016, 1021, 1024, 1026, 1030, 1034, 1036, 1037, 1038, 1040, 1041, 1047, 1053, 1114, 1129,
+            1135, 1180, 1181, 1194, 1195, 1197, 1203, 1205, 1206, 1223, 1226, 1290, 1461, 1598, 1712, 1792, 1836, 1927, 1969, 3024,
+            3032, 3100, 3168, 3572, 9001, 9002);
+
+    private static final int RAISED = 1644;
+    private static final int IDLE_CLIENT = 4031;
+
+    private final Position requests = new Position();
+    private final Position replies = new Position();
+    private final Statements statements = new Statements();
+
+    /** The command whose reply has not begun, or -1. */
+    private int command = -1;
+
+    private String preparing = "";
+    private boolean greeted;
+    private boolean compressed;
+
+    static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
+        if (data.u8(3) != 0) {
+            return null;
+        }
+        if (fromClient) {
+            return !opening && isUnmistakable(data) ? new MySql() : null;
+        }
+        boolean greets = data.u8(HEADER) == GREETING && data.isDigit(HEADER + 1) && data.contains(".", HEADER + 2, HEADER + 4);
+        int code = data.littleEndian(HEADER + 1, 2);
+        boolean refuses = data.u8(HEADER) == ERR && code >= 1000 && code < 2000;
+        return opening && end(data, 0) == data.length() && (greets || refuses) ? new MySql() : null;
+    }
+
+    private static boolean isUnmistakable(Segment data) {
+        int end = end(data, 0);
+        return data.u8(3) == 0
+                && switch (data.u8(HEADER)) {
+                    case QUERY, PREPARE -> end >= data.length() && !verb(data, 0).isEmpty();
+                    case EXECUTE -> end == data.length() && data.u32(HEADER + 6) == 0x0100_0000; // it is run once
+                    case QUIT, PING -> end == HEADER + 1 && end == data.length();
+                    case CLOSE -> end == HEADER + 5 && end == data.length();
+                    default -> false;
+                };
+    }
+
+    private static int end(Segment data, int packet) {
+        return packet + HEADER + data.littleEndian(packet, 3);
+    }
+
+    /** MySQL 8 puts the number of a query's attributes before it. */
+    private static String verb(Segment data, int packet) {
+        int text = packet + HEADER + 1;
+        return Statements.verb(data, data.has(text, "\0\1") ? text + 2 : text);
+    }
+
+    @Override
+    public String protocol() {
+        return "mysql";
+    }
+
+    @Override
+    public void onRequest(Segment data, Turn turn) {
+        if (greeted) {
+            greeted = false;
+            readLogin(data, turn);
+            return;
+        }
+        int at = requests.start(data);
+        at = at == Position.UNKNOWN && isUnmistakable(data) ? 0 : at;
+        boolean continues = at != 0 && !turn.isNew();
+        boolean asks = false;
+        for (; at >= 0 && at + HEADER <= data.captured(); at = end(data, at)) {
+            asks |= readRequest(data, at, turn);
+        }
+        requests.stop(at, data);
+        if (!asks && !continues) {
+            turn.expectNoReply();
+        }
+    }
+
+    private void readLogin(Segment data, Turn turn) {
+        int capabilities = Math.max(0, data.littleEndian(HEADER, 2));
+        compressed = (capabilities & CLIENT_COMPRESS) != 0;
+        turn.setCalls(0);
+        if ((capabilities & CLIENT_SSL) != 0 && data.littleEndian(0, 3) == SSL_REQUEST_LENGTH) {
+            turn.expectNoReply();
+            turn.handOver();
+        }
+    }
+
+    /** Returns whether it has a reply. */
+    private boolean readRequest(Segment data, int at, Turn turn) {
+        if (data.u8(at + 3) != 0) {
+            if (turn.isNew()) {
+                turn.setCalls(0); // a further step of the login, or a file that the server has asked for
+            }
+            return true;
+        }
+        int type = data.u8(at + HEADER);
+        switch (type) {
+            case QUIT, SEND_LONG_DATA, CLOSE -> {
+                return false;
+            }
+            case QUERY -> turn.addCall(verb(data, at));
+            case EXECUTE, BULK_EXECUTE -> {
+                int id = data.littleEndian(at + HEADER + 1, 3);
+                turn.addCall(id == LAST_PREPARED ? preparing : statements.verbOf(id));
+            }
+            case PING -> turn.addCall("PING");
+            case PREPARE -> {
+                preparing = verb(data, at);
+                if (turn.isNew()) {
+                    turn.setCalls(0);
+                    turn.nameCall(preparing);
+                }
+            }
+            default -> turn.addStep("");
+        }
+        command = type;
+        return true;
+    }
+
+    @Override
+    public void onReply(Segment data, Turn turn) {
+        int start = replies.start(data);
+        int at = start == Position.UNKNOWN ? findErrorAtEnd(data) : start;
+        boolean answers = at != 0;
+        for (; at >= 0 && at + HEADER < data.captured(); at = end(data, at)) {
+            int type = data.u8(at + HEADER);
+            if (type != ERR || data.littleEndian(at + HEADER + 1, 2) != PROGRESS) {
+                answers = true;
+                readReply(data, at, type, turn);
+            }
+        }
+        replies.stop(at, data);
+        if (!answers && replies.isKnown()) {
+            turn.keepWaiting();
+        }
+    }
+
+    private void readReply(Segment data, int at, int type, Turn turn) {
+        boolean first = data.u8(at + 3) == 0 && at == 0 && data.isFirst() && end(data, at) == data.length();
+        if (command == QUERY || command == EXECUTE || command == BULK_EXECUTE) {
+            turn.nameCall(type == OK || type == ERR ? "EXECUTE" : "SELECT");
+        }
+        if (type == ERR && (first || hasState(data, at))) {
+            fail(data, at, turn);
+        } else if (type == GREETING && first) {
+            greeted = true;
+        } else if (type == OK && compressed) {
+            turn.handOver();
+        } else if (type == OK && command == PREPARE) {
+            statements.prepare(data.littleEndian(at + HEADER + 1, 3), preparing);
+        } else if (command == BINLOG_DUMP || command == BINLOG_DUMP_GTID) {
+            turn.becomeStream();
+        }
+        command = -1;
+    }
+
+    /** Only an error in place of the greeting has no SQLSTATE. */
+    private static boolean hasState(Segment data, int packet) {
+        return data.u8(packet + HEADER + 3) == '#' && data.u8(packet + HEADER + 8) >= '0' && data.u8(packet + HEADER + 8) <= 'Z';
+    }
+
+    /** Where the packets' boundaries are not known, the offset of an error with which the segment ends, or -1. */
+    private static int findErrorAtEnd(Segment data) {
+        for (int mark = data.find('#', HEADER + 3); mark < data.captured(); mark = data.find('#', mark + 1)) {
+            int at = mark - HEADER - 3;
+            if (data.u8(at + HEADER) == ERR && end(data, at) == data.length() && hasState(data, at)) {
+                return at;
+            }
+        }
+        return -1;
+    }
+
+    private static void fail(Segment data, int at, Turn turn) {
+        int code = data.littleEndian(at + HEADER + 1, 2);
+        int text = at + HEADER + (hasState(data, at) ? 9 : 3);
+        int end = end(data, at);
+        if (code > 0 && code != IDLE_CLIENT) {
+            // The error of a read-only server is also that of a forbidden file.
+            boolean servers = SERVER_ERRORS.contains(code) && !data.contains("--secure-file", text, end);
+            turn.fail(
+                    servers ? CallFailures.Kind.ERROR : CallFailures.Kind.REJECTED,
+                    Integer.toString(code),
+                    () -> code == RAISED || data.has(at + HEADER + 3, "#45") ? "" : ErrorText.of(data, text, end));
+        }
+    }
+
+    @Override
+    public void onGap() {
+        requests.lose();
+        replies.lose();
+        command = -1;
+        greeted = false;
+    }
+}

@@ -1,0 +1,221 @@
+package io.gossamer.calls.protocol;
+
+import io.gossamer.proto.CallFailures;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Follows RESP 2 and 3, which Redis and Valkey speak. A call is one command, also in a pipeline. */
+final class Redis implements Recogniser {
+    private static final Words CODES = new Words("""
+            ERR OOM MISCONF READONLY LOADING BUSY MASTERDOWN CLUSTERDOWN NOREPLICAS NOMASTERLINK DENIED MOVED ASK TRYAGAIN NOSCRIPT NOPROTO
+            BUSYGROUP WRONGTYPE NOAUTH WRONGPASS NOPERM EXECABORT CROSSSLOT NOGROUP BUSYKEY NOTBUSY UNBLOCKED""");
+
+    private static final Set<String> SERVER_ERRORS = Set.of(
+            "OOM", "MISCONF", "READONLY", "LOADING", "BUSY", "MASTERDOWN", "CLUSTERDOWN", "NOREPLICAS", "NOMASTERLINK", "DENIED");
+
+    /** Clients expect these, and go on in another way. */
+    private static final Set<String> FLOW = Set.of("MOVED", "ASK", "TRYAGAIN", "NOSCRIPT", "NOPROTO", "BUSYGROUP");
+
+    private static final List<String> PROBES = List.of("HELLO", "'hello'", "`hello`", "CLIENT", "'client", "`client");
+
+    private static final String FULL = "-ERR max number of clients";
+    private static final int DIGITS_MAX = 9;
+
+    private final Position requests = new Position();
+    private final Position replies = new Position();
+
+    /** What is left of the present command, and of the present reply with all that is nested in it. */
+    private int arguments;
+
+    private long elements;
+    private boolean inPush;
+    private boolean requestsCut;
+    private boolean runsScripts;
+    private boolean startsStream;
+
+    static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
+        boolean found = fromClient ? !command(data, 0).isEmpty() : opening && (data.has(0, FULL) || data.has(0, "-DENIED Redis"));
+        return found ? new Redis() : null;
+    }
+
+    /** The name of the command that begins here, or empty. */
+    private static String command(Segment data, int at) {
+        if (data.u8(at) != '*' || number(data, at) <= 0) {
+            return "";
+        }
+        int first = nextLine(data, at);
+        String name = data.u8(first) == '$' ? RedisCommands.ALL.at(data, nextLine(data, first)) : "";
+        return name.length() == number(data, first) ? name : "";
+    }
+
+    /** The number after a type's byte. A null has none, and counts as 0. It is -1 if the line is something else, or is cut. */
+    private static int number(Segment data, int line) {
+        if (data.has(line + 1, "-1\r\n")) {
+            return 0;
+        }
+        int number = 0;
+        int at = line + 1;
+        for (; data.isDigit(at) && at <= line + DIGITS_MAX; at++) {
+            number = 10 * number + data.u8(at) - '0';
+        }
+        return at > line + 1 && data.has(at, "\r\n") ? number : -1;
+    }
+
+    private static int nextLine(Segment data, int line) {
+        return data.find('\n', line) + 1;
+    }
+
+    /** The offset after a string with a length, or -1. */
+    private static int afterString(Segment data, int at) {
+        int length = number(data, at);
+        return length < 0 ? -1 : nextLine(data, at) + (data.u8(at + 1) == '-' ? 0 : length + 2);
+    }
+
+    @Override
+    public String protocol() {
+        return "redis";
+    }
+
+    @Override
+    public boolean pairsReplies() {
+        return replies.isKnown() && !requestsCut;
+    }
+
+    @Override
+    public void onRequest(Segment data, Turn turn) {
+        requestsCut &= !turn.isNew();
+        boolean known = requests.isKnown();
+        int at = requests.start(data);
+        at = at == Position.UNKNOWN && !command(data, 0).isEmpty() ? 0 : at;
+        arguments = known ? arguments : 0;
+        while (at >= 0 && at < data.captured()) {
+            int count = arguments == 0 && data.u8(at) == '*' ? number(data, at) : -1;
+            if (count > 0) {
+                readCommand(data, at, turn);
+                arguments = count;
+                at = nextLine(data, at);
+            } else {
+                at = arguments-- > 0 && data.u8(at) == '$' ? afterString(data, at) : -1;
+            }
+        }
+        requests.stop(at, data);
+        requestsCut |= !requests.isKnown();
+    }
+
+    private void readCommand(Segment data, int at, Turn turn) {
+        String name = command(data, at);
+        int argument = afterString(data, nextLine(data, at));
+        int word = argument < 0 ? data.captured() : nextLine(data, argument);
+        if (name.equals("QUIT") || name.equals("SHUTDOWN")) {
+            turn.expectNoReply();
+        } else if ((name.equals("REPLCONF") && Words.matches(data, word, "ACK\r")) || (name.equals("CLIENT") && Words.matches(data, word, "REPLY\r"))) {
+            turn.expectNoReply();
+            turn.becomeStream();
+        } else if (RedisCommands.STEPS.contains(name)) {
+            turn.addStep("");
+        } else {
+            turn.addCall(name);
+            runsScripts |= RedisCommands.SCRIPTS.contains(name);
+            startsStream |= RedisCommands.STREAMING.contains(name);
+            if (RedisCommands.BLOCKING.contains(name) || (name.startsWith("XREAD") && blocks(data, argument))) {
+                turn.mayWait();
+            }
+        }
+    }
+
+    private static boolean blocks(Segment data, int firstArgument) {
+        for (int at = firstArgument; data.u8(at) == '$'; at = afterString(data, at)) {
+            if (Words.matches(data, at, "$5\r\nBLOCK\r")) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void onReply(Segment data, Turn turn) {
+        elements = replies.isKnown() ? elements : 0;
+        int at = replies.start(data);
+        boolean answers = at < 0 || ((at > 0 || elements > 0) && !inPush);
+        boolean failed = false;
+        while (at >= 0 && at < data.captured()) {
+            int type = data.u8(at);
+            if (elements == 0) {
+                inPush = type == '>';
+                elements = 1;
+                if (!inPush) {
+                    answers = true;
+                    failed |= readReply(data, at, turn);
+                }
+            }
+            elements--;
+            at = afterElement(data, at, type);
+        }
+        replies.stop(at, data);
+        if (startsStream && (inPush || (answers && !turn.hasOpenCall()))) {
+            startsStream = false;
+            if (!failed) {
+                turn.becomeStream();
+            }
+        } else if (!answers && replies.isKnown()) {
+            turn.keepWaiting();
+        }
+    }
+
+    /** The offset after a value, or after the header of an aggregate, or -1. */
+    private int afterElement(Segment data, int at, int type) {
+        if (type == '$' || type == '=' || type == '!') {
+            return afterString(data, at);
+        }
+        if (type == '*' || type == '~' || type == '>' || type == '%') {
+            int count = number(data, at);
+            elements += (type == '%' ? 2L : 1L) * Math.max(0, count);
+            return count < 0 ? -1 : nextLine(data, at);
+        }
+        int next = nextLine(data, at);
+        return "+-:_#,(".indexOf(type) >= 0 && next <= data.captured() ? next : -1;
+    }
+
+    /** Returns whether it is an error. */
+    private boolean readReply(Segment data, int at, Turn turn) {
+        if (requestsCut && !turn.hasOpenCall()) {
+            turn.addCall(""); // the end of a long pipeline shows only in its replies
+        }
+        String code = data.u8(at) == '-' ? CODES.at(data, at + 1) : "";
+        boolean isError = !code.isEmpty() && data.has(at + 1, code) && data.u8(at + 1 + code.length()) == ' ';
+        if (isError && !FLOW.contains(code)) {
+            fail(data, at, code, turn);
+        }
+        turn.endCall();
+        return isError;
+    }
+
+    private void fail(Segment data, int at, String code, Turn turn) {
+        int end = data.find('\r', at);
+        boolean general = code.equals("ERR");
+        if ((general || code.equals("NOPERM") || code.equals("NOAUTH")) && isUnknownProbe(data, at, end)) {
+            return;
+        }
+        // Before version 7, the error of a command in a script is wrapped in another.
+        boolean wrapped = general && data.has(at, "-ERR Error running script") && (data.contains(" -OOM ", at, end) || data.contains(" -READONLY ", at, end) || data.contains(" -MISCONF ", at, end));
+        boolean full = data.has(at, FULL);
+        boolean servers = SERVER_ERRORS.contains(code) || wrapped || full;
+        turn.fail(
+                servers ? CallFailures.Kind.ERROR : CallFailures.Kind.REJECTED,
+                full ? "maxclients" : code,
+                () -> runsScripts && general ? "" : ErrorText.of(data, at + 1, end));
+    }
+
+    /** Whether it is how an older or a stricter server answers HELLO or CLIENT SETINFO. */
+    private static boolean isUnknownProbe(Segment data, int at, int end) {
+        return PROBES.stream().anyMatch(probe -> data.contains(probe, at, end));
+    }
+
+    @Override
+    public void onGap() {
+        requests.lose();
+        replies.lose();
+        startsStream = false;
+    }
+}

@@ -1,0 +1,308 @@
+package io.gossamer.calls.protocol;
+
+import static io.gossamer.calls.wire.Network.failures;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.calls.wire.Flow;
+import io.gossamer.calls.wire.Network;
+import io.gossamer.proto.CallCounts;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the transcripts do not have, written from the protocols' specifications. */
+class RecognisersTest {
+    private static final String OK = "HTTP/1.1 200 OK\r\n\r\n";
+    private static final String READY = postgres('Z', "I");
+    private static final String MYSQL_OK = mysql(1, "\0\0\0\2\0\0\0");
+
+    private final Network network = new Network();
+    private final Flow flow = network.flow();
+
+    private static String get(String path) {
+        return "GET " + path + " HTTP/1.1\r\nHost: shop\r\n\r\n";
+    }
+
+    private static String postgres(char type, String body) {
+        return type + "\0\0" + (char) ((body.length() + 4) >> 8) + (char) ((body.length() + 4) & 0xff) + body;
+    }
+
+    private static String postgresError(String severity, String state, String message) {
+        return postgres('E', "S" + severity + "\0C" + state + "\0M" + message + "\0Rroutine\0\0");
+    }
+
+    private static String run(String statement) {
+        return postgres('B', "\0" + statement + "\0\0\0\0\0\0\0") + postgres('E', "\0\0\0\0\0");
+    }
+
+    private static String mysql(int number, String body) {
+        return "" + (char) (body.length() & 0xff) + (char) (body.length() >> 8) + '\0' + (char) number + body;
+    }
+
+    private static String mysqlError(int number, int code, String rest) {
+        return mysql(number, "\377" + (char) (code & 0xff) + (char) (code >> 8) + rest);
+    }
+
+    private static String redis(String command) {
+        String[] words = command.split(" ", -1);
+        StringBuilder request = new StringBuilder("*" + words.length + "\r\n");
+        for (String word : words) {
+            request.append("$").append(word.length()).append("\r\n").append(word).append("\r\n");
+        }
+        return request.toString();
+    }
+
+    private static String fastCgi(int type, String content) {
+        return "\1" + (char) type + "\0\1" + (char) (content.length() >> 8) + (char) (content.length() & 0xff) + "\0\0" + content;
+    }
+
+    /** Also checks that nothing waits. */
+    private void assertCounts(String operations, String... failures) {
+        CallCounts counts = network.counts();
+        assertThat(failures(counts)).containsExactlyInAnyOrder(failures);
+        assertThat(new TreeMap<>(counts.getOperationsMap())).hasToString(operations);
+        assertThat(counts.hasWaits()).isFalse();
+    }
+
+    @Test
+    void aPathBecomesARouteByItsSuccessesAndKeepsItWhenItFails() {
+        for (int i = 0; i < 6; i++) {
+            flow.ask(get("/orders/" + i + "?token=abc")).reply(OK);
+            flow.ask(get("http://shop/hook/XkQzRtYwPbNmLs;session=abc")).reply(OK);
+        }
+        flow.ask(get("/orders/7")).reply("HTTP/1.1 502 Secret\r\n\r\n");
+        flow.ask(get("/orders/8")).after(5_000).clientCloses();
+
+        assertCounts("{GET /*=8, GET /hook/{id}=2, GET /orders/{id}=2}", "1 ERROR 502 GET /orders/{id}", "1 ABANDONED GET /orders/{id}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"404", "302", "200"})
+    void aDailyScannerGetsNoRoutes(int status) {
+        for (int day = 0; day < 6; day++) {
+            for (int path = 0; path < 120; path++) {
+                flow.ask(get("/" + (char) ('a' + path / 26) + (char) ('a' + path % 26))).reply("HTTP/1.1 " + status + " \r\n\r\n");
+            }
+            flow.after(86_400_000);
+            network.window();
+        }
+        for (int i = 0; i < 5; i++) {
+            flow.ask(get("/cart")).reply(OK);
+        }
+
+        assertThat(network.counts().getOperationsMap()).containsOnlyKeys("GET /*", "GET /cart");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GET /chat, 101, {GET /*=1}", "CONNECT db.test:443, 200, {HTTP /*=1}"})
+    void aWebSocketOrATunnelHasNoMoreCalls(String request, int status, String operations) {
+        flow.open().ask(request + " HTTP/1.1\r\n\r\n").reply("HTTP/1.1 " + status + " \r\n\r\n");
+        flow.ask(get("/")).reply("HTTP/1.1 500 \r\n\r\n").ask("frame");
+
+        assertCounts(operations);
+    }
+
+    @Test
+    void aBodyIsNeitherAStatusNorARequest() {
+        flow.open().ask(get("/log")).reply(OK).reply("HTTP/1.1 500 Internal Server Error\r\n");
+        flow.ask("PUT /file HTTP/1.1\r\n\r\n").reply("HTTP/1.1 413 \r\n\r\n").ask("more of the file");
+
+        assertCounts("{GET /*=1}", "1 REJECTED 413 PUT /*");
+    }
+
+    @Test
+    void anUploadWaitsOnlySinceItsLastByte() {
+        flow.open().ask("PUT /file HTTP/1.1\r\n\r\n").after(60_000).ask("more of the file");
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getWaits().getSumMicros()).isLessThan(2_100_000);
+        assertThat(counts.getOneWay()).isZero();
+    }
+
+    @Test
+    void fastCgiWaitsAfterALogLineAndFindsAFatalErrorThatHidesTheStatus() {
+        String begin = fastCgi(1, "\0\1\0\0\0\0\0\0");
+        flow.open().ask(begin).ask(fastCgi(4, "\16\4REQUEST_METHODPOST\13\4REQUEST_URI/pay"));
+        flow.reply(fastCgi(7, "PHP message: paying"));
+        assertThat(network.counts().hasWaits()).isTrue();
+        flow.reply(fastCgi(7, "PHP message: PHP Fatal error: " + "x".repeat(900)) + fastCgi(6, "Status: 500\r\n\r\n"));
+        flow.ask(begin).reply(fastCgi(3, "\0\0\0\0\2\0\0\0"));
+
+        assertCounts("{}", "1 ERROR fatal error POST /*", "1 ERROR overloaded");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "53300, sorry, ERROR",
+        "57P01, terminating connection, ERROR",
+        "57014, canceling statement due to statement timeout, ERROR",
+        "57014, canceling statement due to user request, REJECTED",
+        "55P03, canceling statement due to lock timeout, ERROR",
+        "XX001, invalid page, ERROR",
+        "08P01, invalid message format, REJECTED",
+        "42501, permission denied for table orders, REJECTED"
+    })
+    void postgresStates(String state, String message, String kind) {
+        flow.ask(postgres('Q', "/* app */ update t\0")).reply(postgresError("ERROR", state, message) + READY);
+
+        assertCounts("{}", "1 " + kind + " " + state + " UPDATE: " + message);
+    }
+
+    @Test
+    void postgresNamesPreparedStatementsByTheirTextOrTheirTag() {
+        String sync = postgres('S', "");
+        flow.ask(run("old") + sync).reply(postgres('2', "") + postgres('C', "DELETE 1\0") + READY);
+        flow.ask(postgres('P', "new\0INSERT INTO t\0\0\0") + sync).reply(postgres('1', "") + READY);
+        flow.ask(postgres('P', "\0BEGIN\0\0\0") + run("") + run("new") + run("old") + sync)
+                .reply(postgres('C', "BEGIN\0") + postgresError("ERROR", "25006", "read-only") + READY);
+        flow.ask(postgres('P', "\0SELECT " + "a,".repeat(400) + "b\0\0\0") + run("") + sync).reply(postgres('1', "") + READY);
+
+        assertCounts("{BEGIN=1, DELETE=1, SELECT=1}", "1 ERROR 25006 INSERT: read-only");
+    }
+
+    @Test
+    void errorsAfterManyRowsAreFoundInALaterSegment() {
+        flow.ask(postgres('Q', "SELECT 1\0")).reply(postgres('D', "row").repeat(200));
+        flow.reply("ow" + postgresError("ERROR", "53200", "out of memory")).reply(READY);
+        network.flow().ask(mysql(0, "\3SELECT 1")).reply(mysql(1, "\3row").repeat(200)).reply("ow" + mysqlError(9, 1037, "#HY001Out of memory"));
+
+        assertCounts("{}", "1 ERROR 53200 SELECT: out of memory", "1 ERROR 1037 SELECT: Out of memory");
+    }
+
+    @Test
+    void anApplicationsOwnErrorsAreNotQuoted() {
+        flow.ask(postgres('Q', "CALL p()\0")).reply(postgresError("ERROR", "P0001", "alice is broke"));
+        network.flow().ask(mysql(0, "\3CALL p()")).reply(mysqlError(1, 1644, "#45000alice is broke"));
+        network.flow().ask(redis("EVAL script 0")).reply("-ERR alice is broke\r\n");
+
+        assertCounts("{}", "1 REJECTED P0001 CALL", "1 REJECTED 1644 CALL", "1 REJECTED ERR EVAL");
+    }
+
+    @Test
+    void idleSessionsThatAreEndedLoseNoCall() {
+        flow.ask(postgres('Q', "SELECT 1\0")).reply(postgres('C', "SELECT 1\0") + READY);
+        flow.reply(postgresError("FATAL", "57P01", "terminating connection")).serverCloses();
+        network.flow().ask("MAIL FROM:<>\r\n").reply("250 Ok\r\n").after(9_000).reply("421 4.4.2 timeout\r\n").serverCloses();
+        network.flow().open().reply("HTTP/1.1 408 Request Timeout\r\n\r\n").serverCloses();
+
+        assertCounts("{MAIL=1, SELECT=1}");
+    }
+
+    @Test
+    void aGoodbyeDoesNotHideThatTheClientGaveUp() {
+        flow.ask(postgres('Q', "SELECT 1\0")).after(5_000).ask(postgres('X', "")).clientCloses();
+
+        assertCounts("{}", "1 ABANDONED SELECT");
+    }
+
+    @Test
+    void fullServersRefuseBeforeTheClientSpeaks() {
+        flow.open().reply("Ecould not fork new process for connection: Resource temporarily unavailable\n\0").serverCloses();
+        network.flow().open().reply(mysqlError(0, 1040, "Too many connections")).serverCloses();
+        network.flow().open().reply("-ERR max number of clients reached\r\n").serverCloses();
+        network.flow().open().reply("421 Too many concurrent SMTP connections\r\n").serverCloses();
+
+        assertCounts(
+                "{}",
+                "1 ERROR fork: could not fork new process for connection: Resource temporarily unavailable",
+                "1 ERROR 1040: Too many connections",
+                "1 ERROR maxclients: ERR max number of clients reached",
+                "1 ERROR 421: Too many concurrent SMTP connections");
+    }
+
+    @Test
+    void replicationIsAStream() {
+        flow.reply(postgres('d', "wal")).ask(postgres('d', "r" + "\0".repeat(33))).after(900).ask("more");
+        network.flow().ask(redis("REPLCONF ACK 5")).reply(redis("SET a b")).ask(redis("REPLCONF ACK 9"));
+        network.flow().ask(mysql(0, "\16")).reply(MYSQL_OK).ask(mysql(0, "\22binlog")).reply(MYSQL_OK).ask(mysql(0, "\357ack"));
+
+        assertCounts("{PING=1}");
+    }
+
+    @Test
+    void mysqlNamesPreparedStatementsByTheirTextOrTheirResult() {
+        String once = "\0\0\0\0\1\0\0\0";
+        flow.ask(mysql(0, "\27\1" + once)).reply(MYSQL_OK);
+        flow.ask(mysql(0, "\27\2" + once)).reply(mysql(1, "\1") + mysql(2, "\3def"));
+        flow.ask(mysql(0, "\26UPDATE t")).reply(mysql(1, "\0\3\0\0\0\0\0\0\0\0\0\0"));
+        flow.ask(mysql(0, "\27\3" + once)).reply(mysqlError(1, 1205, "#HY000Lock wait timeout exceeded"));
+        flow.ask(mysql(0, "\31\3\0\0\0")).ask(mysql(0, "\3\0\1DELETE FROM t")).reply(mysqlError(1, 0xffff, "\1\1\1\0\0\0\0"));
+        flow.reply(MYSQL_OK).ask(mysql(0, "\31\2\0\0\0"));
+
+        assertCounts("{DELETE=1, EXECUTE=1, SELECT=1}", "1 ERROR 1205 UPDATE: Lock wait timeout exceeded");
+    }
+
+    @Test
+    void redisPairsTheRepliesOfOverlappingCommands() {
+        flow.ask(redis("GET a") + redis("SET a b")).ask(redis("GET a")).reply("$7\r\n-OOM no\r\n");
+        flow.ask(redis("SET a b")).reply("-READONLY no\r\n*2\r\n:1\r\n*1\r\n$-1\r\n").ask(redis("GET b"));
+        flow.reply("-READONLY no\r\n-MOVED 1 10.0.0.3:6379\r\n");
+
+        assertCounts("{GET=3}", "2 ERROR READONLY SET: READONLY no");
+    }
+
+    @Test
+    void redisCountsALongPipelineByItsReplies() {
+        flow.ask(redis("SET key " + "v".repeat(50)).repeat(50)).reply("+OK\r\n".repeat(49) + "-OOM no\r\n");
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getSucceeded()).isEqualTo(49);
+        assertThat(failures(counts)).containsExactly("1 ERROR OOM: OOM no");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BRPOPLPUSH a b 0", "xreadgroup group g c block 0 streams s >"})
+    void aBlockingReadIsNoHang(String command) {
+        flow.ask(redis(command));
+
+        assertThat(network.counts().getPolling()).isEqualTo(1);
+        flow.clientCloses();
+        assertCounts("{}");
+    }
+
+    @Test
+    void redisLoginsAreNoCallsButCanFail() {
+        flow.open().ask(redis("HELLO 3")).reply("-ERR unknown command `HELLO`, with args beginning with: `3`\r\n");
+        flow.ask(redis("AUTH hunter")).reply("-WRONGPASS invalid username-password pair\r\n");
+        flow.ask(redis("AUTH gatherer") + redis("GET a")).reply("+OK\r\n$-1\r\n").ask(redis("QUIT"));
+
+        assertCounts("{GET=1}", "1 REJECTED WRONGPASS: WRONGPASS invalid username-password pair");
+    }
+
+    @Test
+    void smtpPairsAPipelineAndQuotesTheFirstLine() {
+        flow.open().reply("220 mail.test\r\n").ask("EHLO a\r\n").reply("502 What?\r\n").ask("HELO a\r\n").reply("250 Hi\r\n");
+        flow.ask("AUTH LOGIN\r\n").reply("334 VXNlcg==\r\n").ask("MAIL\r\n").reply("235 Ok\r\n");
+        flow.ask("MAIL FROM:<>\r\nRCPT TO:<a>\r\nRCPT TO:<b>\r\nDATA\r\n").reply("250 Ok\r\n451-Try later\r\n451 Bye\r\n250 Ok\r\n354 Go\r\n");
+        flow.ask("Subject: x\r\n\r\n").ask("QUIT\r\n.\r\n").reply("250 Ok\r\n");
+
+        assertCounts("{DATA=1, MAIL=1, RCPT=1}", "1 ERROR 451 RCPT: Try later");
+    }
+
+    @Test
+    void aServerCanRejectAClientsCertificateAfterItsLastFlight() {
+        flow.open().play(Flow.transcript("tls12-slow").subList(0, 3)).reply("\25\3\3\0\2\2\50").serverCloses();
+
+        assertCounts("{}", "1 HANDSHAKE handshake failure: the server ends the TLS handshake: handshake failure");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
+            Duplicate entry 'o'brien' for key 'users.name'       | false | Duplicate entry '…' for key 'users.name'
+            Duplicate entry 'a' for key 'alice                   | true  | Duplicate entry '…'
+            syntax error at or near "a" alice "b"                | false | syntax error at or near "…"
+            Table 'shop.orders' doesn't exist                    | false | Table 'shop.orders' doesn't exist
+            role "alice@example.com" does not exist              | false | role "…" does not exist
+            could not extend file "base/5/16384": No space left  | false | could not extend file "base/5/16384": No space left
+            Bad value: 'x' for column `shop`.`t`.`n` at row 1    | false | Bad value: '…' for column `shop`.`t`.`n` at row 1
+            Key (name)=(alice smith) exists                      | false | Key (name)=…
+            no alice@example.com, 41111111, a1b2c3 or 10.1.2.3   | false | no …, …, … or …
+            Mailbox full for alice                               | true  | Mailbox full for …
+            Relation »alice« fehlt                               | false | Relation
+            login failed, password: hunter                       | false | login failed, password: REDACTED
+            """)
+    void valuesAreRemovedFromAText(String message, boolean cut, String masked) {
+        assertThat(ErrorText.mask(message, cut)).isEqualTo(masked);
+    }
+}

@@ -1,0 +1,304 @@
+package io.gossamer.calls.wire;
+
+import static io.gossamer.calls.wire.Network.end;
+import static io.gossamer.calls.wire.Network.failures;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.proto.CallCounts;
+import io.gossamer.proto.CallReport;
+import io.gossamer.topology.Latencies;
+import java.util.ArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The generic layer, on a protocol that nothing recognises. */
+class ConnectionTableTest {
+    private final Network network = new Network();
+
+    private static Flow call(Flow flow) {
+        return flow.ask("question").after(10).reply("answer");
+    }
+
+    private CallReport.Row onlyRow() {
+        CallReport report = network.window();
+        assertThat(report.getRowsList()).hasSize(1);
+        return report.getRows(0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"127.0.0.1, 127.0.0.1", "172.17.0.2, 172.17.0.3", "fd00::2, fd00::3"})
+    void copiesOfAPacketCountOnce(String client, String server) {
+        Flow flow = network.flow(end(client, 40_000), end(server, 7_000)).via(end(client, 40_000), end(server, 7_000));
+        call(call(flow.open())).clientCloses().serverCloses();
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getOpened()).isEqualTo(1);
+        assertThat(counts.getSucceeded()).isEqualTo(2);
+        assertThat(counts.getSentBytes()).isEqualTo(16);
+        assertThat(counts.getReceivedBytes()).isEqualTo(12);
+        assertThat(counts.getLatency().getSumMicros()).isBetween(20_000L, 20_010L);
+        assertThat(counts.getClosedAfterTurns(2)).isEqualTo(1);
+        assertThat(counts.getOpen()).isZero();
+        assertThat(failures(counts)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.9, 10.0.0.1, 172.17.0.2, true",
+        "10.0.0.9, 10.0.0.1, 172.17.0.2, false",
+        "fd00:0:0:0:0:0:0:9, fd00:0:0:0:0:0:0:1, fd01:0:0:0:0:0:0:2, true"
+    })
+    void aPublishedPortIsOneServerWithItsBackend(String client, String host, String container, boolean isNew) {
+        Flow flow = network.flow(end(client, 40_000), end(host, 8_080)).via(end(client, 40_000), end(container, 80));
+        call(call(isNew ? flow.open() : flow));
+
+        assertThat(network.window().getRowsList())
+                .filteredOn(row -> row.getCounts().getSucceeded() > 0)
+                .singleElement()
+                .satisfies(row -> {
+                    assertThat(row.getClient()).isEqualTo(client);
+                    assertThat(row.getServer() + " " + row.getPort()).isEqualTo(host + " 8080");
+                    assertThat(row.getBackend() + " " + row.getBackendPort()).isEqualTo(container + " 80");
+                    assertThat(row.getCounts().getSucceeded()).isEqualTo(2);
+                    assertThat(row.getCounts().getOpen()).isEqualTo(1);
+                });
+    }
+
+    @Test
+    void aMasqueradedClientKeepsItsOwnAddress() {
+        Endpoint server = end("203.0.113.5", 443);
+        call(network.flow(end("172.17.0.2", 40_000), server).via(end("10.0.0.1", 61_000), server).open());
+
+        assertThat(onlyRow().getClient()).isEqualTo("172.17.0.2");
+    }
+
+    @Test
+    void aRedirectOnLoopbackShowsEachDirectionWithOtherAddresses() {
+        Endpoint client = end("10.0.0.1", 40_000);
+        Endpoint dialled = end("10.0.0.7", 80);
+        Endpoint proxy = end("127.0.0.1", 15_001);
+        network.send(Flow.packet(client, proxy, Packet.SYN, 100, 0, "", 0), 0);
+        network.send(Flow.packet(dialled, client, Packet.SYN | Packet.ACK, 500, 101, "", 0), 0);
+        network.send(Flow.packet(client, proxy, Packet.ACK, 101, 501, "question", 0), 0);
+        network.send(Flow.packet(dialled, client, Packet.ACK, 501, 109, "answer", 0), 0);
+
+        CallReport.Row row = onlyRow();
+        assertThat(row.getPort()).isEqualTo(80);
+        assertThat(row.getBackendPort()).isEqualTo(15_001);
+        assertThat(row.getCounts().getSucceeded()).isEqualTo(1);
+    }
+
+    @Test
+    void anOlderConnectionFindsItsServerEvenIfThatSpeaksFirstOnAHighPort() {
+        call(network.flow(end("10.0.0.9", 33_000), end("10.0.0.1", 45_000)).reply("the rest"));
+
+        CallReport.Row row = onlyRow();
+        assertThat(row.getPort()).isEqualTo(45_000);
+        assertThat(row.getCounts().getSucceeded()).isEqualTo(1);
+        assertThat(row.getCounts().getOpened()).isZero();
+    }
+
+    @Test
+    void aResetRefusesAConnect() {
+        network.flow().syn().serverResets();
+
+        assertThat(failures(network.counts())).containsExactly("1 REFUSED");
+    }
+
+    @Test
+    void aConnectWithoutAnswerFailsOnceAndWaitsUntilTheClientGivesUp() {
+        Flow flow = network.flow().syn().after(1_000);
+        flow.clientNext--;
+        flow.syn();
+
+        assertThat(network.counts().getUnacknowledged()).isEqualTo(1);
+        network.pass(10_000);
+        CallCounts later = network.counts();
+        assertThat(failures(later)).containsExactly("1 UNREACHABLE");
+        assertThat(later.hasWaits()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.1, 10.0.0.2, true, 1 REFUSED",
+        "10.0.0.1, 10.0.0.2, false, 1 UNREACHABLE",
+        "fd00::1, fd00::2, true, 1 REFUSED",
+        "fd00::1, fd00::2, false, 1 UNREACHABLE"
+    })
+    void icmpEndsAConnect(String client, String server, boolean port, String failure) {
+        byte[] syn = Flow.packet(end(client, 40_000), end(server, 7_000), Packet.SYN, 100, 0, "", 0);
+        network.send(syn, 0);
+        network.reject(syn, end(server, 0), port);
+        network.reject(syn, end(server, 0), port);
+
+        assertThat(failures(network.counts())).containsExactly(failure);
+    }
+
+    @Test
+    void aHangWaitsUntilTheClientAbandonsIt() {
+        Flow flow = call(network.flow().open()).ask("question");
+
+        CallCounts hanging = network.counts();
+        assertThat(Latencies.countOver(hanging.getWaits(), 1_900)).isEqualTo(1);
+        assertThat(failures(hanging)).isEmpty();
+        flow.clientCloses();
+        CallCounts after = network.counts();
+        assertThat(failures(after)).containsExactly("1 ABANDONED");
+        assertThat(after.hasWaits()).isFalse();
+    }
+
+    @Test
+    void aRequestThatIsSentAgainIsUnacknowledged() {
+        Flow flow = call(network.flow().open()).ask("question").after(250);
+        flow.clientNext -= 8;
+        flow.ask("question");
+
+        assertThat(network.counts().getUnacknowledged()).isEqualTo(1);
+    }
+
+    @Test
+    void aServerThatClosesWithoutAReplyDropsTheCall() {
+        network.flow().open().ask("question").serverCloses();
+        call(network.flow().open()).ask("question").serverResets();
+        network.flow().open().serverCloses();
+
+        assertThat(failures(network.counts())).containsExactly("3 DROPPED");
+    }
+
+    @Test
+    void goodbyesAreNoFailures() {
+        call(network.flow().open()).ask("goodbye").clientCloses().serverCloses();
+        call(network.flow().open()).ask("goodbye").serverCloses().clientCloses();
+        network.flow().ask("goodbye to a server that has left").serverResets();
+
+        CallCounts counts = network.counts();
+        assertThat(failures(counts)).isEmpty();
+        assertThat(counts.getSucceeded()).isEqualTo(2);
+    }
+
+    @Test
+    void aServerMayCloseAnIdleConnectionWhileARequestIsOnItsWay() {
+        Flow flow = call(network.flow().open()).ask("question").after(80);
+        flow.clientNext -= 8;
+        flow.serverCloses();
+
+        assertThat(failures(network.counts())).isEmpty();
+    }
+
+    @Test
+    void aClientThatHasClosedItsHalfStillGetsItsAnswer() {
+        network.flow().open().ask("question").clientCloses().after(300).reply("answer").serverCloses();
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getSucceeded()).isEqualTo(1);
+        assertThat(failures(counts)).isEmpty();
+    }
+
+    @Test
+    void aMissedReplyIsNoFailure() {
+        Flow flow = network.flow().open().ask("question").after(300);
+        flow.serverNext += 6;
+        flow.clientCloses();
+
+        CallCounts counts = network.counts();
+        assertThat(failures(counts)).isEmpty();
+        assertThat(counts.getSucceeded()).isZero();
+    }
+
+    @Test
+    void afterDropsNothingWaitsAndYoungConnectionsAreForgotten() {
+        network.flow().syn();
+        network.flow().open().ask("question");
+        network.flow().ask("question");
+        network.table.doubtWaits();
+        network.window();
+
+        CallCounts counts = network.counts();
+        assertThat(counts.hasWaits()).isFalse();
+        assertThat(counts.getOpen()).isEqualTo(1);
+        assertThat(failures(counts)).isEmpty();
+    }
+
+    @Test
+    void repliesThatTakeAnotherRouteAreNoHang() {
+        Flow flow = network.flow().syn();
+        network.held = new ArrayList<>();
+        flow.send(false, Packet.SYN | Packet.ACK, "", 0);
+        network.held = null;
+        flow.ask("question");
+
+        assertThat(network.counts().hasWaits()).isFalse();
+    }
+
+    @Test
+    void aServerThatUsuallyGreetsHangsWhenItDoesNot() {
+        network.flow().open().reply("welcome").clientCloses();
+        network.flow().open();
+
+        assertThat(Latencies.count(network.counts().getWaits())).isEqualTo(1);
+    }
+
+    @Test
+    void aLateMessageToASilentClientIsNoGreeting() {
+        network.flow().open().after(20_000).reply("timed out").serverCloses();
+        network.flow().open();
+
+        assertThat(network.counts().hasWaits()).isFalse();
+    }
+
+    @Test
+    void aLookupCountsOnceAndNamesItsAddress() {
+        query("10.0.0.53");
+        query("10.0.0.53");
+        network.pass(5);
+        answer("10.0.0.53", 0);
+        answer("10.0.0.53", 0);
+        call(network.flow().open());
+
+        CallReport report = network.window();
+        assertThat(report.getRows(0).getCounts().getOperationsMap()).containsEntry("db.test", 1);
+        assertThat(report.getRows(0).getCounts().getLatency().getSumMicros()).isBetween(5_000L, 5_010L);
+        assertThat(report.getRows(1).getServerName()).isEqualTo("db.test");
+    }
+
+    @Test
+    void lookupsFailByTheirStatusOrBySilence() {
+        query("10.0.0.53");
+        answer("10.0.0.53", 3);
+        network.window();
+        query("10.0.0.53");
+        network.window();
+
+        assertThat(failures(network.counts()))
+                .containsExactlyInAnyOrder("1 REJECTED NXDOMAIN db.test", "1 UNREACHABLE db.test");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1 REFUSED db.test", "false, 1 UNREACHABLE db.test"})
+    void theSameQueryToTheNextServerIsAnotherLookup(boolean refused, String failure) {
+        byte[] first = query("10.0.0.53");
+        if (refused) {
+            network.reject(first, end("10.0.0.53", 0), true);
+        } else {
+            network.pass(1_000);
+        }
+        query("10.0.0.54");
+        answer("10.0.0.54", 0);
+
+        CallReport report = network.window();
+        assertThat(failures(report.getRows(0).getCounts())).containsExactly(failure);
+        assertThat(report.getRows(1).getServer()).isEqualTo("10.0.0.54");
+        assertThat(report.getRows(1).getCounts().getSucceeded()).isEqualTo(1);
+    }
+
+    private byte[] query(String server) {
+        byte[] packet = Network.udp(end("10.0.0.1", 50_000), end(server, 53), Network.dns(7, "db.test", -1));
+        network.send(packet, 0);
+        return packet;
+    }
+
+    private void answer(String server, int status) {
+        network.send(Network.udp(end(server, 53), end("10.0.0.1", 50_000), Network.dns(7, "db.test", status)), 0);
+    }
+}
