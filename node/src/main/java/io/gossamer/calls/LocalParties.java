@@ -33,6 +33,9 @@ final class LocalParties {
     /** The owners of the latest report, with an empty name if that is unknown. */
     private Map<CallReport.Owner, String> owners = Map.of();
 
+    /** By user and control group, the only program that has been seen with them, or an empty name if there were several. */
+    private final Map<CallReport.Owner, String> byCreator = new HashMap<>();
+
     private long askedMillis;
 
     LocalParties(String node) {
@@ -83,10 +86,28 @@ final class LocalParties {
 
     synchronized void addCallers(Collection<CallReport.Owner> asked, LocalCallers found, long nowMillis) {
         asked.forEach(owner -> owners.put(owner, found.byOwner().getOrDefault(owner, owners.getOrDefault(owner, ""))));
+        if (byCreator.size() > ENTRIES_MAX) {
+            byCreator.clear();
+        }
+        // Root and the top control group are shared by many programs.
+        found.byOwner().entrySet().stream()
+                .filter(each -> each.getKey().getUid() != 0 || each.getKey().getCgroup() > 1)
+                .forEach(each ->
+                        byCreator.merge(creator(each.getKey()), each.getValue(), (one, other) -> one.equals(other) ? one : ""));
         found.byAddress()
                 .forEach((address, program) ->
                         containers.put(Addresses.canonical(address), new Named(program, nowMillis)));
         expire(containers, nowMillis);
+    }
+
+    /** A program that lives only for moments is not found, but its user and control group may have had just one program so far. */
+    private String programOf(CallReport.Owner owner) {
+        String own = owners.getOrDefault(owner, "");
+        return !own.isEmpty() ? own : byCreator.getOrDefault(creator(owner), "");
+    }
+
+    private static CallReport.Owner creator(CallReport.Owner owner) {
+        return owner.toBuilder().clearInode().build();
     }
 
     private boolean isHosts(String address) {
@@ -96,7 +117,7 @@ final class LocalParties {
     /** Empty unless the client is on this host. */
     synchronized Optional<CallParty> caller(String address, Optional<CallReport.Owner> owner) {
         if (isHosts(address)) {
-            return Optional.of(party(owner.map(owners::get).orElse("")));
+            return Optional.of(party(owner.map(this::programOf).orElse("")));
         }
         return Optional.ofNullable(containers.get(address)).map(named -> party(named.program()));
     }

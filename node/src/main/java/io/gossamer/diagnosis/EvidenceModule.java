@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.diagnosis.evidence.RecentCalls;
 import io.gossamer.proto.CallWindow;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.core.events.Topic;
@@ -89,6 +90,8 @@ public final class EvidenceModule implements NodeModule {
                 EvidenceShardGrpc.getReadEvidenceMethod(),
                 request -> thread.submit(() -> read(reader, request)));
         programs.sockets().subscribe(this::saveSockets);
+        RecentCalls recentCalls = new RecentCalls();
+        calls.subscribe(window -> saveCalls(recentCalls, window));
         evaluations.subscribe(this::saveAlerts);
         WorkloadFrames workloads = new WorkloadFrames(platform, EvidenceFrames::withoutQuotation);
         evaluations.subscribe(picture -> saveWorkloads(workloads, picture.wallUnixMillis()));
@@ -196,6 +199,13 @@ public final class EvidenceModule implements NodeModule {
                             sample.getAtMillis(), EvidenceFrame.newBuilder().setSockets(sample)))
                     .toList());
             savedMillis = latest.getAtMillis();
+        }
+    }
+
+    private void saveCalls(RecentCalls recent, CallWindow window) {
+        recent.add(window);
+        if (isConsulted()) {
+            save(recent.take());
         }
     }
 

@@ -1,5 +1,6 @@
 package io.gossamer.services;
 
+import io.gossamer.proto.CallBaselines;
 import java.util.OptionalDouble;
 import io.gossamer.proto.CallWindow;
 import io.gossamer.services.calls.JudgedCalls;
@@ -219,6 +220,15 @@ public final class RequestCounter {
         List<JudgedCalls> judged = judge.judge(window);
         calls.add(judged, nowMillis());
         return judged;
+    }
+
+    /** Call it before the first window is added. */
+    void restoreCalls(CallBaselines stored, CallWindow first) {
+        judge.restore(stored, first);
+    }
+
+    CallBaselines callBaselines() {
+        return judge.stored(clock.wallMillis());
     }
 
     synchronized boolean hasCalls() {

@@ -67,6 +67,7 @@ public final class ServiceAlertsModule implements NodeModule {
     private final ServiceMonitor monitor;
     private final Retirement retirement;
     private final Topic<List<JudgedCalls>> judgedCalls = new Topic<>("judged calls");
+    private final CallBaselineFile callBaselines;
     private final LinkAlertImpact impact = new LinkAlertImpact();
 
     /** Reading traces can wait for a dead node, so it has a thread of its own and delays no alert. */
@@ -77,6 +78,7 @@ public final class ServiceAlertsModule implements NodeModule {
     private final AtomicBoolean readingBusy = new AtomicBoolean();
     private volatile List<ServiceHealthReport.Impact> impacts = List.of();
     private volatile boolean restored;
+    private volatile boolean callsRestored;
 
     /** Counting thread only. */
     private long reportDueNanos;
@@ -114,7 +116,8 @@ public final class ServiceAlertsModule implements NodeModule {
         toLeader = membership.relays().declare(ServiceHealthGrpc.getReportServiceHealthMethod());
         loggedRequests.subscribe(counter::addLogged);
         sockets.subscribe(counter::addSockets);
-        calls.subscribe(window -> judgedCalls.publish(counter.addCalls(window)));
+        callBaselines = new CallBaselineFile(context.dataDirectory());
+        calls.subscribe(this::addCalls);
         faultyLinks = new FaultyLinks(membership.directory(), queries, traces -> telemetry.keep(traces, "link"));
         links.windows()
                 .subscribe(closed -> faultyLinks.observe(closed, context.clock().wallMillis()));
@@ -129,6 +132,17 @@ public final class ServiceAlertsModule implements NodeModule {
     /** This node's calls, compared with their past. Published on the thread that reads them. */
     public Topic<List<JudgedCalls>> judgedCalls() {
         return judgedCalls;
+    }
+
+    private void addCalls(CallWindow window) {
+        if (!callsRestored) {
+            counter.restoreCalls(callBaselines.read(), window);
+            callsRestored = true;
+        }
+        judgedCalls.publish(counter.addCalls(window));
+        if (counter.hasCalls() && callBaselines.takeTurn(context.clock().wallMillis())) {
+            context.scheduler().files().execute(() -> callBaselines.write(counter.callBaselines()));
+        }
     }
 
     private ServiceAlertConfig config() {
@@ -351,6 +365,9 @@ public final class ServiceAlertsModule implements NodeModule {
     public void close() {
         counting.close();
         reading.close();
+        if (callsRestored) {
+            callBaselines.write(counter.callBaselines());
+        }
         if (restored) {
             store().ifPresent(store -> save(store, counter.baselines()));
         }

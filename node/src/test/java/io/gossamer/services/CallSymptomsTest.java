@@ -311,6 +311,17 @@ class CallSymptomsTest {
     }
 
     @Test
+    void whatIsUsualSurvivesARestartOfTheDaemon() throws Exception {
+        Consumer<CalledSystem> chronic = system -> system.pair("api", "db").calls(20, 2).fails(REFUSED, 10);
+        CalledSystem before = after(1, QUERIES.andThen(chronic));
+        CalledSystem system = new CalledSystem(2, Map.of());
+        system.counter.restoreCalls(before.counter.callBaselines(), system.window());
+        system.run(40, chronic.andThen(each -> each.pair("worker", "db").fails(REFUSED, 1)));
+        assertThat(system.summaries()).singleElement().asString().contains("calls from worker to db fail");
+        assertThat(system.run(120, QUERIES.andThen(chronic)).monitor.symptoms()).isEmpty();
+    }
+
+    @Test
     void aLatencyThatTheUserHasSetApplies() throws Exception {
         CalledSystem system = new CalledSystem(1, Map.of("tracing.alerts.services", "{db: {latency: 20ms}}"))
                 .run(180, QUERIES)

@@ -141,10 +141,11 @@ final class CalledSystem implements Clock {
         return new ArrayList<>(raised.values().stream().map(Symptom::summary).toList());
     }
 
-    private CallWindow window() {
+    CallWindow window() {
         CallWindow.Builder window = CallWindow.newBuilder()
                 .setDurationMillis(1_000 * WINDOW_SECONDS)
-                .setWatchedShare(1)
+                .setAtMillis(wallMillis())
+.setWatchedShare(1)
                 .setIncomplete(incomplete);
         pairs.forEach((ends, pair) -> window.addPairsBuilder()
                 .setCaller(party(ends.get(0)))

@@ -58,13 +58,13 @@ class OutageReplayTest {
         return Recording.findAll(LIBRARY);
     }
 
-    /** Every variation on one application without spans. Replays of spans cost more, so they get only three. */
+    /** Every variation on one application without spans or calls. Replays of spans cost more, so they get only three. */
     static Stream<Arguments> variations() {
         List<String> traced = new ArrayList<>(List.of("node", "python", "spring"));
         List<String> watched = List.of("wordpress", "redmine", "workers");
         Random random = new Random(SEED);
         List<Arguments> chosen = new ArrayList<>();
-        for (Variation variation : EnumSet.complementOf(EnumSet.of(Variation.RECORDED))) {
+        for (Variation variation : EnumSet.complementOf(EnumSet.of(Variation.RECORDED, Variation.NO_CALLS))) {
             chosen.add(Arguments.of(variation, watched.get(random.nextInt(watched.size()))));
         }
         for (Variation variation : List.of(Variation.RENAMED, Variation.REPLICA, Variation.NOISY)) {

@@ -1,5 +1,6 @@
 package io.gossamer.services.calls;
 
+import io.gossamer.proto.CallBaselines;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;
 import io.gossamer.proto.SocketSample;
@@ -59,6 +60,30 @@ public final class CallJudge {
                 .filter(SocketSample.Instance::getSuspended)
                 .map(SocketSample.Instance::getName)
                 .collect(Collectors.toSet());
+    }
+
+    public synchronized CallBaselines stored(long unixMillis) {
+        return CallBaselines.newBuilder()
+                .setAtMillis(unixMillis)
+                .addAllPairs(pairs.values().stream()
+                        .filter(PairBaseline::isEstablished)
+                        .map(PairBaseline::stored)
+                        .toList())
+                .build();
+    }
+
+    /** Continues from an earlier run, unless that was long ago. */
+    public synchronized void restore(CallBaselines stored, CallWindow first) {
+        if (Math.abs(first.getAtMillis() - stored.getAtMillis()) < CallLimits.FORGOTTEN_MILLIS) {
+            stored.getPairsList().stream()
+                    .limit(CallLimits.PAIRS_MAX)
+                    .forEach(pair -> pairs.put(
+                            new Key(
+                                    pair.getCaller().getKind(),
+                                    pair.getCaller().getName(),
+                                    pair.getCallee().getName()),
+                            new PairBaseline(pair, Math.max(1, first.getDurationMillis()))));
+        }
     }
 
     /** Forgets the pairs of a caller or a callee. */

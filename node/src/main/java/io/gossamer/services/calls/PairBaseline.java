@@ -1,5 +1,6 @@
 package io.gossamer.services.calls;
 
+import io.gossamer.proto.CallBaselines;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
@@ -50,6 +51,36 @@ final class PairBaseline {
     PairBaseline(CallParty caller, CallParty callee) {
         this.caller = caller;
         this.callee = callee;
+    }
+
+    /** @param windowMillis the length of the windows that it was learned from */
+    PairBaseline(CallBaselines.Pair stored, long windowMillis) {
+        this(stored.getCaller(), stored.getCallee());
+        long millis = Math.max(1, Math.min((long) CallLimits.MEMORY_MILLIS, stored.getMillis()));
+        learn(stored.getUsual(), millis);
+        delays.setWindows((double) millis / windowMillis);
+        protocol = stored.getUsual().getProtocol();
+        polling = stored.getPolling();
+        workedMillis = stored.getWorkedMillis();
+        calls = Math.max(calls, CallLimits.ESTABLISHED_CALLS);
+    }
+
+    CallBaselines.Pair stored() {
+        double seconds = learnedMillis / 1e3;
+        CallCounts.Builder usual = CallCounts.newBuilder()
+                .setProtocol(protocol)
+                .setSucceeded((int) Math.round(successes.usualPerSecond() * seconds))
+                .setOneWay((int) Math.round(oneWay.usualPerSecond() * seconds));
+        failures.store(usual, seconds);
+        delays.store(usual);
+        return CallBaselines.Pair.newBuilder()
+                .setCaller(caller)
+                .setCallee(callee)
+                .setMillis((int) learnedMillis)
+                .setUsual(usual)
+                .setPolling((float) polling)
+                .setWorkedMillis(workedMillis)
+                .build();
     }
 
     boolean isEstablished() {

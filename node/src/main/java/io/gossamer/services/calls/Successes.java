@@ -25,7 +25,9 @@ final class Successes {
     private double watchedShare = 1;
     private double expectedSinceLast;
     private double ordinaryDropMillis;
+    private double ordinaryLostShare;
     private long dropMillis;
+    private double deepestLostShare;
 
     /** When errors were last seen in excess, as the age of the drop then; negative before it. */
     private long errorsAgeMillis = Long.MIN_VALUE / 2;
@@ -40,22 +42,27 @@ final class Successes {
         watchedShare = watched;
         expectedSinceLast = count > 0 ? 0 : expectedSinceLast + watched * usualPerMilli * millis;
         ordinaryDropMillis *= Math.exp(-millis / HABIT_MILLIS);
+        ordinaryLostShare *= Math.exp(-millis / HABIT_MILLIS);
         double expected = usualPerMilli * recentMillis;
+        double variance = expected * (0.5 + recentMillis / Math.max(1, learnedMillis)) / watchedShare;
         // A drop goes on until most of the rate is back, so that it does not come and go at the threshold.
         boolean low = expectedSinceLast >= EXPECTED_MIN
                 || (dropMillis > 0
                         ? lostShare() >= LOST_SHARE_MIN * 2 / 3
                         : lostShare() >= LOST_SHARE_MIN
-                                && expected - recent >= SURPRISE * Math.sqrt(expected / 2 / watchedShare));
+                                && expected - recent >= SURPRISE * Math.sqrt(variance));
         if (!low) {
             boolean ordinary = !displaced && dropMillis <= ORDINARY_DROP_MILLIS_MAX;
             ordinaryDropMillis = Math.max(ordinaryDropMillis, ordinary ? (double) dropMillis : 0);
+            ordinaryLostShare = Math.max(ordinaryLostShare, ordinary ? deepestLostShare : 0);
+            deepestLostShare = 0;
             dropMillis = 0;
             displaced = false;
             errorsAgeMillis = errors ? 0 : errorsAgeMillis - millis;
             return;
         }
         dropMillis += millis;
+        deepestLostShare = Math.max(deepestLostShare, lostShare());
         errorsAgeMillis = errors ? dropMillis : errorsAgeMillis;
         displaced |= dropMillis <= CallLimits.TOGETHER_MILLIS && errorsAgeMillis >= -CallLimits.TOGETHER_MILLIS / 3;
     }
@@ -91,8 +98,10 @@ final class Successes {
         return dropMillis;
     }
 
+    /** Whether the drop is longer or deeper than the ordinary ones. */
     boolean areLost() {
-        return dropMillis > 1.5 * ordinaryDropMillis;
+        return dropMillis > 1.5 * ordinaryDropMillis
+                || (dropMillis > 0 && lostShare() > ordinaryLostShare + LOST_SHARE_MIN);
     }
 
     /** Whether errors began when they were lost, and are about as many as are missing. */

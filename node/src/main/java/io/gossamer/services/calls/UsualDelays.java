@@ -32,6 +32,15 @@ final class UsualDelays {
         waits.add(counts.getWaits(), 1);
     }
 
+    void store(CallCounts.Builder usual) {
+        usual.setLatency(latency.toProto()).setLives(lives.toProto()).setWaits(waits.toProto());
+    }
+
+    /** Call it after {@link #learn} has been given what {@link #store} gave. */
+    void setWindows(double count) {
+        windows = count;
+    }
+
     /**
      * @param opaque whether the turns may not be the calls, so that the lives of connections count too
      * @param lost whether successes are missing. Without that, what waits is taken for a long poll.

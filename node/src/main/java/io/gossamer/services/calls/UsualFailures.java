@@ -55,6 +55,19 @@ final class UsualFailures {
         learnedMillis = Math.min(CallLimits.MEMORY_MILLIS, learnedMillis + millis);
     }
 
+    /** Adds the usual counts of this much time. */
+    void store(CallCounts.Builder usual, double seconds) {
+        allowances.forEach((reason, allowance) -> usual.addFailuresBuilder()
+                .setKind(reason.kind())
+                .setCode(reason.code())
+                .setCount((int) Math.round(allowance.usualPerSecond() * seconds)));
+        operations.forEach((name, successes) ->
+                usual.putOperations(name, (int) Math.round(successes.usualPerSecond() * seconds)));
+        for (double count : closedAfterTurns) {
+            usual.addClosedAfterTurns((int) Math.round(count));
+        }
+    }
+
     private static int closedAfter(CallCounts counts, int turns) {
         return turns < counts.getClosedAfterTurnsCount() ? counts.getClosedAfterTurns(turns) : 0;
     }

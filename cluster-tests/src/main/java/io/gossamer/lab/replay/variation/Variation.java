@@ -25,7 +25,8 @@ public enum Variation {
     NO_SOCKETS,
     NO_LOGS,
     NO_CHANGES,
-    NO_TARGETS;
+    NO_TARGETS,
+    NO_CALLS;
 
     public static Variation parse(String word) {
         return Stream.of(values())
@@ -73,6 +74,7 @@ public enum Variation {
                     case NO_SOCKETS -> MissingEvidence.frames(run, EvidenceFrame::hasSockets);
                     case NO_LOGS -> MissingEvidence.logs(run);
                     case NO_CHANGES -> MissingEvidence.frames(run, EvidenceFrame::hasChange);
+                    case NO_CALLS -> MissingEvidence.frames(run, EvidenceFrame::hasCalls);
                     case NO_TARGETS -> MissingEvidence.targets(run);
                 };
         return trials.stream().filter(trial -> !trial.scored().isEmpty()).toList();
