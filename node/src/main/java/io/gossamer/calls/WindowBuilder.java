@@ -1,5 +1,6 @@
 package io.gossamer.calls;
 
+import io.gossamer.topology.Product;
 import io.gossamer.inventory.LocalCallers;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallReport;
@@ -15,6 +16,9 @@ final class WindowBuilder {
     /** Their calls are checks, or repeat those of others. */
     private static final Set<String> PLATFORM =
             Set.of(LocalCallers.DAEMON, "kubelet", "docker-proxy", "dockerd", "containerd", "rootlessport");
+
+    /** From here on, Linux hands out ports to programs that ask for any. */
+    private static final int RANDOM_PORT_MIN = 32_768;
 
     private record Key(CallParty caller, CallParty callee, boolean countedElsewhere) {}
 
@@ -65,7 +69,9 @@ final class WindowBuilder {
                         + row.getCounts().getOpen()
                         + row.getCounts().getSucceeded()
                 > 0;
-        if (dialled.isEmpty()
+        // Many libraries connect two sockets of their own over loopback, to wake a thread.
+        boolean socketPair = listener.isEmpty() && Addresses.isLoopback(dialled) && row.getPort() >= RANDOM_PORT_MIN;
+        if (dialled.isEmpty() || socketPair
                 || (listener.isEmpty() && host.isPresent() && ownPorts.contains(row.getPort()))
                 || (localCaller.isEmpty() && listener.isEmpty() && (host.isEmpty() || !answers))) {
             return Optional.empty();
@@ -101,7 +107,7 @@ final class WindowBuilder {
             case PROGRAM -> callee.getName();
             case HOST -> callee.getNode() + ":" + row.getPort();
             default ->
-                !row.getServerName().isEmpty()
+                !row.getServerName().isEmpty() && row.getPort() != Product.DNS_PORT
                         ? row.getServerName()
                         : (address.contains(":") ? "[" + address + "]" : address) + ":" + row.getPort();
         };

@@ -44,7 +44,7 @@ final class StoppedCalls {
         }
         String loss = String.format(
                         Locale.ROOT,
-                        pair.lostShare() > 0.97 ? "has stopped calling " : "makes %.0f%% fewer calls to ",
+                        pair.lostShare() > 0.97 ? "has stopped its usual calls to " : "makes %.0f%% fewer calls to ",
                         100 * pair.lostShare())
                 + pair.callee();
         String absence = loss + ", " + reason.get();

@@ -156,13 +156,14 @@ class WindowBuilderTest {
     }
 
     @Test
-    void scansForwardedPacketsAndTheMeshItselfAreLeftOut() {
+    void scansSocketPairsForwardedPacketsAndTheMeshItselfAreLeftOut() {
         assertThat(pairs(
                         refused(row("", "10.0.0.1", 23)),
                         row("192.168.1.4", "203.0.113.5", 443),
                         row("10.0.0.1", "10.0.0.2", 5432).setOwner(DAEMON),
                         row("10.0.0.1", "10.0.0.3", 7404),
-                        row("not an address", "neither", 1)))
+                        row("127.0.0.1", "127.0.0.1", 41_891).setOwner(WORKER),
+ row("not an address", "neither", 1)))
                 .isEmpty();
     }
 

@@ -159,13 +159,13 @@ class CallSymptomsTest {
     }
 
     @Test
-    void aServerThatClosesAfterTheLoginPages() throws Exception {
+    void aServerThatLetsNobodyLogInPages() throws Exception {
         raises(
                 PRODUCER,
-                system -> system.pair("api", "broker").calls(2, 1).closes(1, 5, 2, true),
+                system -> system.pair("api", "broker").connects(5, 2, false),
                 50,
                 true,
-                ".*it closes the connections of api early");
+                ".*it does not let api in.*");
     }
 
     @Test
@@ -199,10 +199,10 @@ class CallSymptomsTest {
     void aConsumerThatKeepsCrashingPages() throws Exception {
         raises(
                 QUEUE,
-                PRODUCER.andThen(system -> system.pair(HOST, "broker").calls(1, 1).closes(0.3, 200, 5, false)),
+                PRODUCER.andThen(system -> system.pair("worker", "broker").connects(1, 7, false)),
                 60,
                 true,
-                "worker (has stopped calling|makes \\d+% fewer calls to) broker, (and keeps reconnecting to broker|whose other clients go on)");
+                "worker (has stopped its usual calls to|makes \\d+% fewer calls to) broker, (and keeps reconnecting to broker|whose other clients go on)");
     }
 
     @Test
@@ -235,6 +235,14 @@ class CallSymptomsTest {
                 .fails(HANDSHAKE, 30)
                 .fails(DROPPED, 10)
                 .fails(ABANDONED, 5)));
+    }
+
+    @Test
+    void aScannersErrorsAreNotThoseOfUsersWhoLeaveAtTheSameTime() throws Exception {
+        isQuiet(
+                system -> system.pair(OUTSIDE, "shop").protocol("http").calls("GET /", 5, 20),
+                120,
+                system -> system.pair(OUTSIDE, "shop").fails(ERROR, "501", "", "HEAD /*", 6));
     }
 
     @Test

@@ -69,6 +69,15 @@ final class CalledSystem implements Clock {
             return this;
         }
 
+        /** Short connections whose turns all look like successes. */
+        Pair connects(double rate, int turns, boolean closedByServer) {
+            for (int i = draw(rate); i > 0; i--) {
+                totals.addSuccesses("", turns);
+                totals.addClosed(5_000, turns, closedByServer);
+            }
+            return this;
+        }
+
         Pair closes(double rate, double lifeMillis, int turns, boolean byServer) {
             for (int i = draw(rate); i > 0; i--) {
                 totals.addClosed((long) (1e3 * lifeMillis * Math.exp(0.3 * random.nextGaussian())), turns, byServer);

@@ -70,7 +70,8 @@ public final class CallSource implements Source {
                         && !row.getCallee().getName().contains(":")) {
                     outsideNames.put(call.callee(), row.getCallee().getName());
                 }
-                (calls.delays().usualMillis() > 0 && calls.watchedShare() == 1 ? timed : untimed).add(call.callee());
+                boolean known = calls.delays().usualMillis() > 0 || calls.habit().polls();
+                (known && calls.watchedShare() == 1 ? timed : untimed).add(call.callee());
             }
             addFailures(calls, nowMillis);
             addDelays(calls, nowMillis);
@@ -111,6 +112,7 @@ public final class CallSource implements Source {
                     case REFUSED -> lookup ? Kind.LOOKS_UP : Kind.REFUSED;
                     case UNREACHABLE -> lookup ? Kind.LOOKS_UP : Kind.UNANSWERED;
                     case ABANDONED -> Kind.WAITS;
+ case DROPPED -> FailureText.isShutOut(failures) ? Kind.REJECTED : Kind.TURNED_AWAY;
                     default ->
                         lookup && !failures.getOperation().isEmpty()
                                 ? Kind.UNRESOLVED
@@ -136,12 +138,13 @@ public final class CallSource implements Source {
 
     private void addDelays(JudgedCalls calls, long nowMillis) {
         JudgedCalls.Delays delays = calls.delays();
-        if (delays.slower() == 0 || delays.slower() < SLOWER_SHARE_MIN * delays.timed()) {
+        boolean gaveUp = calls.failures().commonest().filter(each -> each.getKind() == CallFailures.Kind.ABANDONED).isPresent();
+        if (delays.slower() == 0 || gaveUp || delays.slower() < SLOWER_SHARE_MIN * delays.timed()) {
             return;
         }
         String caller = CallJudge.nameOf(calls.caller());
-        String text = 2 * delays.hanging() > delays.stalled()
-                ? "has not answered " + delays.hanging() + (delays.hanging() == 1 ? " call" : " calls") + " of " + caller
+        String text = 2 * delays.waiting() >= delays.slower()
+                ? "keeps " + (delays.waiting() == 1 ? "a call" : delays.waiting() + " calls") + " of " + caller + " waiting"
                 : "takes " + Phrases.time(delays.millis()) + " to answer " + caller + ", usually "
                         + Phrases.time(delays.usualMillis());
         extend(

@@ -372,6 +372,15 @@ public final class SocketSource implements Source {
                 .toArray()[(samples.size() - 1) / 2];
     }
 
+    /** Many libraries connect two sockets of their own over loopback, to wake a thread. Nothing ever answers there. */
+    private static boolean isSocketPair(SocketSample.Flow flow, SocketSample sample) {
+        return flow.getPort() >= RANDOM_PORT_MIN
+                && HostDirectory.isLocal(flow.getAddress())
+                && sample.getInstancesList().stream()
+                        .flatMap(instance -> instance.getListenersList().stream())
+                        .noneMatch(listener -> listener.getPort() == flow.getPort());
+    }
+
     private Map<Gauge, Double> gauges(SocketSample sample) {
         Map<Gauge, Double> gauges = new LinkedHashMap<>();
         ObjDoubleConsumer<Gauge> add = (gauge, value) -> {
@@ -395,6 +404,9 @@ public final class SocketSource implements Source {
                             bytes));
         }
         for (SocketSample.Flow flow : sample.getFlowsList()) {
+            if (isSocketPair(flow, sample)) {
+                continue;
+            }
             Optional<Entity> callee = Optional.of(endpoint(flow));
             for (Entity caller : callers(flow)) {
                 add.accept(new Gauge(caller, Observation.Kind.WAITS, callee), flow.getWaiting());

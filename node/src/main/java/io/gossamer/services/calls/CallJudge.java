@@ -193,7 +193,7 @@ public final class CallJudge {
         boolean sameCallee = trying.callee().getName().equals(stopped.callee().getName());
         boolean fails = trying.retries.failure().isPresent();
         return trying.caller.equals(stopped.caller)
-                ? fails || sameCallee
+                ? fails || sameCallee || trying.polls()
                 : trying.caller.getKind() == CallParty.Kind.HOST
                         && trying.caller.getNode().equals(stopped.caller.getNode())
                         && (fails || (sameCallee && stopped.polls()));

@@ -37,8 +37,8 @@ public final class CallLimits {
     /** Errors take the place of successes only if they begin within this time of the loss. */
     static final long TOGETHER_MILLIS = 30_000;
 
-    /** A single call has to wait this long before it counts as a hang. */
-    static final long LONE_WAIT_MILLIS = 30_000;
+    /** With a single call that waits, successes have to be lost for this long to make a hang. */
+    static final long LONE_WAIT_MILLIS = 20_000;
 
     static final long WAIT_MILLIS_MIN = 1_000;
 

@@ -14,6 +14,11 @@ public final class FailureText {
         return isReply(failures) && failures.getText().isEmpty();
     }
 
+    /** Whether connections end after fewer turns than they used to, as when a login fails. */
+    public static boolean isShutOut(CallFailures failures) {
+        return failures.getCode().equals(UsualFailures.CLOSED_EARLY);
+    }
+
     public static boolean isReply(CallFailures failures) {
         return failures.getKind() == CallFailures.Kind.ERROR || failures.getKind() == CallFailures.Kind.REJECTED;
     }
@@ -28,8 +33,9 @@ public final class FailureText {
                 "completes no TLS handshake with " + caller
                         + (failures.getText().isEmpty() ? "" : " (" + failures.getText() + ")");
             case DROPPED ->
-                "closes the connections of " + caller
-                        + (failures.getCode().equals(UsualFailures.CLOSED_EARLY) ? " early" : " without a reply");
+                isShutOut(failures)
+                        ? "does not let " + caller + " in: each connection ends after its first few messages"
+                        : "closes the connections of " + caller + " without a reply";
             case ABANDONED -> "does not answer " + caller + " in time";
             default -> "answers " + caller + " with " + reply(failures);
         };

@@ -47,12 +47,13 @@ public record JudgedCalls(
      * @param stalled those of them that any user would notice
      * @param slower the calls that took, or have waited, much longer than usual. They may explain trouble, but are none by themselves.
      * @param hanging the calls that still wait while successes are lost
+     * @param waiting the same whether or not they are lost
      * @param unacknowledged whether most packets of those that wait have to be sent again
      * @param millis the typical duration of the slower ones
      */
     public record Delays(
-            int timed, int stalled, int slower, int hanging, boolean unacknowledged, double millis, double usualMillis) {
-        static final Delays NONE = new Delays(0, 0, 0, 0, false, 0, 0);
+            int timed, int stalled, int slower, int hanging, int waiting, boolean unacknowledged, double millis, double usualMillis) {
+        static final Delays NONE = new Delays(0, 0, 0, 0, 0, false, 0, 0);
     }
 
     /**

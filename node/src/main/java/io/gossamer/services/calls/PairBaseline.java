@@ -20,6 +20,8 @@ final class PairBaseline {
     /** A pair polls if this many of its connections do on average. */
     private static final double POLLING_MIN = 0.3;
 
+    private static final double CALLS_PER_LASTING_CONNECTION = 30;
+
     private record Window(CallCounts counts, long millis, int bad, boolean lostOperation) {}
 
     final CallParty caller;
@@ -34,6 +36,7 @@ final class PairBaseline {
     private CallParty callee;
     private String protocol = "";
     private double polling;
+    private double open;
     private double learnedMillis;
     private long workedMillis;
     private long openMillis;
@@ -69,7 +72,8 @@ final class PairBaseline {
         double seconds = learnedMillis / 1e3;
         CallCounts.Builder usual = CallCounts.newBuilder()
                 .setProtocol(protocol)
-                .setSucceeded((int) Math.round(successes.usualPerSecond() * seconds))
+.setOpen((int) Math.round(open))
+.setSucceeded((int) Math.round(successes.usualPerSecond() * seconds))
                 .setOneWay((int) Math.round(oneWay.usualPerSecond() * seconds));
         failures.store(usual, seconds);
         delays.store(usual);
@@ -119,6 +123,9 @@ final class PairBaseline {
         rows = own;
         counts = sum(own);
         protocol = counts.getProtocol().isEmpty() ? protocol : counts.getProtocol();
+        if (losesItsConnections()) {
+            counts = withoutLogins(counts);
+        }
         idleMillis = own.isEmpty() ? idleMillis + millis : 0;
         own.stream()
                 .max(Comparator.comparingLong(row -> trouble(row.getCounts())))
@@ -136,6 +143,26 @@ final class PairBaseline {
             successes.add(counts.getSucceeded(), millis, window.getWatchedShare(), !excess.isEmpty());
             failures.addOperations(counts, millis, window.getWatchedShare());
         }
+    }
+
+    /** A web client may well change from one lasting connection to many short ones. A consumer or a client of a broker does not. */
+    private boolean losesItsConnections() {
+        return isEstablished()
+                && (protocol.isEmpty() || (isOpaque() && polls()))
+                && caller.getKind() != CallParty.Kind.OUTSIDE
+                && closes.usualPerSecond() < successes.usualPerSecond() / CALLS_PER_LASTING_CONNECTION
+                && counts.getOpen() < open / 2;
+    }
+
+    /** The turns of a client that keeps connecting anew are those of its login, and no calls. */
+    private static CallCounts withoutLogins(CallCounts counts) {
+        int turns = 0;
+        for (int i = 0; i < Math.min(CallTotals.TURNS_MAX, counts.getClosedAfterTurnsCount()); i++) {
+            turns += i * counts.getClosedAfterTurns(i);
+        }
+        return counts.toBuilder()
+                .setSucceeded(Math.max(0, counts.getSucceeded() - turns))
+                .build();
     }
 
     private static CallCounts sum(List<CallWindow.Pair> rows) {
@@ -180,7 +207,7 @@ final class PairBaseline {
         boolean asks = successes.usualPerSecond() >= oneWay.usualPerSecond() / 2;
         Delays delayed = established && !consumer && asks
                 ? delays.judge(
-                        counts, thresholds, isOpaque(), successes.areLost() && !window.getIncomplete(), isStanding())
+                        counts, thresholds, isOpaque(), successes.areLost() && !window.getIncomplete(), isStanding() && successes.dropMillis() >= CallLimits.LONE_WAIT_MILLIS)
                 : Delays.NONE;
         int bad = failed.count() + delayed.stalled();
         sinceBadMillis = bad > 0 ? 0 : sinceBadMillis + window.getDurationMillis();
@@ -255,6 +282,7 @@ final class PairBaseline {
         workedMillis += calls > 0 || openMillis > 0 ? millis : 0;
         learnedMillis = Math.min(CallLimits.MEMORY_MILLIS, learnedMillis + millis);
         polling += (past.getPolling() - polling) * millis / learnedMillis;
+        open += (past.getOpen() - open) * millis / learnedMillis;
         successes.learn(past.getSucceeded(), millis);
         oneWay.learn(past.getOneWay(), millis);
         closes.learn(Latencies.count(past.getLives()), millis);

@@ -44,9 +44,9 @@ final class UsualDelays {
     /**
      * @param opaque whether the turns may not be the calls, so that the lives of connections count too
      * @param lost whether successes are missing. Without that, what waits is taken for a long poll.
-     * @param standing whether the pair is too old to be a batch job
+     * @param lasting whether they have been missing for so long that a single call which waits counts too
      */
-    Delays judge(CallCounts counts, Thresholds thresholds, boolean opaque, boolean lost, boolean standing) {
+    Delays judge(CallCounts counts, Thresholds thresholds, boolean opaque, boolean lost, boolean lasting) {
         if (latency.count() < 1) {
             return Delays.NONE;
         }
@@ -67,17 +67,16 @@ final class UsualDelays {
             }
         }
         int waiting = excess(counts.getWaits(), waits, Math.max(CallLimits.WAIT_MILLIS_MIN, stalledMillis));
-        boolean lone = waiting == 1
-                && (!standing || Latencies.countOver(counts.getWaits(), CallLimits.LONE_WAIT_MILLIS) == 0);
-        int hanging = lost && !lone ? waiting : 0;
+        int hanging = lost && (waiting > 1 || lasting) ? waiting : 0;
         int ended = (int) Math.max(stalled, Latencies.count(counts.getLatency()));
         return new Delays(
                 ended + hanging,
                 stalled + hanging,
                 Math.max(slower, stalled) + waiting,
                 hanging,
-                waiting > 0 && 2 * counts.getUnacknowledged() > waiting,
-                waiting > Math.max(slower, stalled) ? median(counts.getWaits(), waiting) : millis,
+                waiting,
+ waiting > 0 && 2 * counts.getUnacknowledged() > waiting,
+                waiting >= Math.max(slower, stalled) ? median(counts.getWaits(), waiting) : millis,
                 usualMillis);
     }
 

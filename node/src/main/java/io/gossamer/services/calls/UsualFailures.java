@@ -17,10 +17,13 @@ import java.util.Optional;
  * cause too, and count only while they take the place of successes: those of the pair, or of one of its operations.
  */
 final class UsualFailures {
-    /** The code of connections that the server ends after fewer turns than usual. */
+    /** The code of connections that end after fewer turns than usual. */
     static final String CLOSED_EARLY = "early";
 
     private static final int REASONS_MAX = 32;
+
+    /** A client that closes after more turns has got in, and has a reason of its own. */
+    private static final int LOGIN_TURNS_MAX = 4;
 
     /** The loss of one operation counts from this share on. */
     private static final double OPERATION_LOST_MIN = 0.4;
@@ -119,21 +122,24 @@ final class UsualFailures {
         return beyond;
     }
 
-    /** A server of an unknown protocol that shuts its clients out answers their first words, and then closes. */
+    /** A server of an unknown protocol that shuts its clients out answers their first words. Then either side closes. */
     private Optional<CallFailures> closedEarly(CallCounts counts) {
         double usual = 0;
         for (double count : closedAfterTurns) {
             usual += count;
         }
         int early = 0;
+        int atLogin = 0;
         int closed = 0;
         double rarer = 0;
         for (int turns = 0; turns < closedAfterTurns.length; turns++) {
             rarer += closedAfterTurns[turns];
             closed += closedAfter(counts, turns);
             early += turns < CallTotals.TURNS_MAX && rarer <= Math.max(2, usual / 20) ? closedAfter(counts, turns) : 0;
+            atLogin = turns <= LOGIN_TURNS_MAX ? early : atLogin;
         }
-        return early == 0 || 2 * counts.getClosedByServer() < closed
+        early = 2 * counts.getClosedByServer() >= closed ? early : atLogin;
+        return early == 0
                 ? Optional.empty()
                 : Optional.of(CallFailures.newBuilder()
                         .setKind(Kind.DROPPED)
@@ -177,6 +183,7 @@ final class UsualFailures {
                                 each.getValue().lostShare() * each.getValue().usualPerSecond())
                         .thenComparing(Map.Entry::getKey));
         List<CallFailures> failed = excess.stream()
+                .filter(each -> known || !isStray(each))
                 .filter(each -> displaced
                         || isServersFault(each, known)
                         || lost.filter(operation -> mayBeOf(each, operation.getKey()))
@@ -187,6 +194,14 @@ final class UsualFailures {
                 failed.stream().max(Comparator.comparingInt(CallFailures::getCount)),
                 lost.map(Map.Entry::getKey).orElse(""),
                 lost.map(each -> each.getValue().lostShare()).orElse(0.0));
+    }
+
+    /** Whether it is of a path or a name that nobody usually gets, as a scanner's are. */
+    private boolean isStray(CallFailures failures) {
+        return !failures.getOperation().isEmpty()
+                && !operations.isEmpty()
+                && operations.size() < CallTotals.OPERATIONS_MAX
+                && !operations.containsKey(failures.getOperation());
     }
 
     private static boolean isServersFault(CallFailures failures, boolean known) {
