@@ -1,5 +1,6 @@
 package io.gossamer.calls;
 
+import io.gossamer.calls.helper.HelperProcess;
 import io.gossamer.calls.observer.ReportFiles;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.service.ReplicationModule;
@@ -18,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -39,6 +39,7 @@ public final class CallsModule implements NodeModule {
     private final LocalPrograms host;
     private final Topic<CallWindow> windows;
     private final Path directory;
+    private final Optional<HelperProcess> child;
     private final ReportReader reader;
     private final LocalParties local;
     private final RemoteParties remote = new RemoteParties();
@@ -62,12 +63,16 @@ public final class CallsModule implements NodeModule {
         this.context = context;
         this.host = host;
         this.windows = windows;
-        directory = context.config().section(CallsConfig.SECTION).directory();
+        CallsConfig config = context.config().section(CallsConfig.SECTION);
+        directory = config.reportDirectory(context.dataDirectory());
         reader = new ReportReader(new ReportFiles(directory));
         local = new LocalParties(context.config().node().name());
         GossamerConfig.Ports ports = context.config().network().ports();
-        builder = new WindowBuilder(
-                local, remote, Set.copyOf(List.of(ports.gossip(), ports.raft(), ports.grpc(), ports.http())));
+        builder = new WindowBuilder(local, remote, CallsConfig.meshPorts(ports));
+        Path launcher = Path.of(System.getProperty("gossamer.home", "/opt/gossamer"), "bin", "gossamer");
+        child = config.observe()
+                ? Optional.of(new HelperProcess(launcher, directory, config.helperOptions(ports)))
+                : Optional.empty();
         parties = new PartyService(context.config().node().name(), context.clock(), membership, replication, programs);
         host.sockets().subscribe(local::addListeners);
         host.annotateWith(
@@ -98,12 +103,14 @@ public final class CallsModule implements NodeModule {
 
     @Override
     public void start() {
+        child.ifPresent(helper -> context.scheduler()
+                .every(thread, PERIOD, "calls helper", () -> helper.supervise(context.clock().monotonicNanos())));
         startReading();
         context.scheduler().every(DIRECTORY_PERIOD, "calls directory", this::startReading);
     }
 
     private void startReading() {
-        if (!reading && Files.isDirectory(directory)) {
+        if (!reading && (child.isPresent() || Files.isDirectory(directory))) {
             reading = true;
             context.scheduler().every(thread, PERIOD, "calls", this::readReports);
         }
@@ -139,5 +146,6 @@ public final class CallsModule implements NodeModule {
     @Override
     public void close() {
         thread.shutdownNow();
+        child.ifPresent(HelperProcess::close);
     }
 }

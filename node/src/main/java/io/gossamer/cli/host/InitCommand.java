@@ -70,6 +70,11 @@ public final class InitCommand extends Verb {
             description = "Only add that helper to an existing service, and restart the service.")
     boolean addDocker;
 
+    @Option(
+            names = "--calls",
+            description = "Let the agent measure calls from this host's packets. It then needs CAP_NET_RAW.")
+    boolean calls;
+
     @Override
     protected ExitCode run() throws IOException, InterruptedException {
         if (addDocker) {
@@ -219,6 +224,9 @@ public final class InitCommand extends Verb {
     private Map<String, String> values() {
         Map<String, String> values = new TreeMap<>(JoinLines.SECURE_DEFAULTS);
         values.put("host.logs.discover", "true");
+        if (calls) {
+            values.put("calls.observe", "true");
+        }
         values.putAll(settings.flags());
         // A flag's path is relative to the working directory; in the file it would be relative to the file.
         values.replaceAll(
