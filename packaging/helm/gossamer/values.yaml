@@ -39,6 +39,8 @@ access:
   processes: true
   fileSystems: true
   cgroups: true
+  # Measure the calls between programs from the nodes' packets. docs/calls.md says what is read.
+  calls: false
 
 # One daemon per node, on the host network. They never vote, so nodes may come and go.
 agents:

@@ -2,6 +2,7 @@
 {{- $logs := and (include "gossamer.may" (list . "api")) (include "gossamer.may" (list . "logs")) }}
 {{- $fileSystems := include "gossamer.may" (list . "fileSystems") }}
 {{- $cgroups := include "gossamer.may" (list . "cgroups") }}
+{{- $calls := (.Values.access).calls }}
 {{- $hidden := ternary (dig "hiddenPaths" (list "/run" "/var/lib/kubelet/pods") .Values.agents) (list) (not (empty $fileSystems)) }}
 apiVersion: apps/v1
 kind: DaemonSet
@@ -81,6 +82,10 @@ spec:
             {{- if $logs }}
             - { name: logs, mountPath: /var/log/pods, readOnly: true }
             {{- end }}
+            {{- if $calls }}
+            - { name: options, mountPath: /run/gossamer }
+            - { name: calls, mountPath: /run/gossamer-calls, readOnly: true }
+            {{- end }}
           env:
             {{- include "gossamer.env" . | nindent 12 }}
             - name: GOSSAMER_NODE__EPHEMERAL
@@ -102,6 +107,10 @@ spec:
             - name: GOSSAMER_KUBERNETES__KUBELET
               value: "false"
             {{- end }}
+            {{- if $calls }}
+            - name: RUNTIME_DIRECTORY
+              value: /run/gossamer
+            {{- end }}
             - name: GOSSAMER_TRACING__STANDARD_PORTS
               value: {{ quote .Values.agents.standardPorts }}
             {{- with .Values.agents.env }}
@@ -114,8 +123,40 @@ spec:
             - { name: otlp-http, containerPort: 4318 }
             - { name: zipkin, containerPort: 9411 }
             {{- end }}
+        {{- if $calls }}
+        # Kubernetes gives capabilities only to root. So setpriv starts as root, and leaves the helper another user than the agent and only NET_RAW.
+        - name: calls
+          image: {{ quote .Values.image }}
+          {{- with .Values.imagePullPolicy }}
+          imagePullPolicy: {{ . }}
+          {{- end }}
+          command: [setpriv, --reuid=7403, --regid=7401, --clear-groups, --inh-caps=+net_raw, --ambient-caps=+net_raw, gossamer]
+          args: [calls-helper, --directory, /run/gossamer-calls, --options, /run/gossamer/calls-options]
+          resources:
+            requests: { cpu: 10m, memory: 64Mi }
+            limits: { memory: 192Mi }
+          securityContext:
+            runAsUser: 0
+            allowPrivilegeEscalation: false
+            readOnlyRootFilesystem: true
+            capabilities: { drop: [ALL], add: [NET_RAW, SETUID, SETGID] }
+            seccompProfile: { type: RuntimeDefault }
+          volumeMounts:
+            - { name: options, mountPath: /run/gossamer, readOnly: true }
+            - { name: calls, mountPath: /run/gossamer-calls }
+            # This keeps the service account's token out.
+            - { name: no-token, mountPath: /var/run/secrets/kubernetes.io/serviceaccount, readOnly: true }
+        {{- end }}
       volumes:
         {{- include "gossamer.volumes" . | nindent 8 }}
+        {{- if $calls }}
+        - name: options
+          emptyDir: { medium: Memory, sizeLimit: 1Mi }
+        - name: calls
+          emptyDir: { medium: Memory, sizeLimit: 32Mi }
+        - name: no-token
+          emptyDir: {}
+        {{- end }}
         - name: data
           hostPath: { path: {{ quote .Values.agents.hostPath }}, type: DirectoryOrCreate }
         {{- if $cgroups }}

@@ -51,11 +51,15 @@ public record CallsConfig(boolean observe, Path directory, List<Integer> exclude
 
     /** A helper that this agent starts does not share the service's directory. */
     Path reportDirectory(Path dataDirectory) {
-        return observe && directory.equals(Path.of(DEFAULT_DIRECTORY)) ? dataDirectory.resolve("calls") : directory;
+        return observe && hasDefaultDirectory() ? dataDirectory.resolve("calls") : directory;
+    }
+
+    boolean hasDefaultDirectory() {
+        return directory.equals(Path.of(DEFAULT_DIRECTORY));
     }
 
     /** The helper's options for these settings. */
-    List<String> helperOptions(GossamerConfig.Ports mesh) {
+    public List<String> helperOptions(GossamerConfig.Ports mesh) {
         Set<Integer> ports = new TreeSet<>(excludedPorts);
         ports.addAll(meshPorts(mesh));
         ports.remove(0);

@@ -1,5 +1,6 @@
 package io.gossamer.calls;
 
+import io.gossamer.calls.helper.HelperMarker;
 import io.gossamer.calls.helper.HelperProcess;
 import io.gossamer.calls.observer.ReportFiles;
 import io.gossamer.config.GossamerConfig;
@@ -9,11 +10,13 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
+import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.inventory.ProgramDirectory;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallReport;
 import io.gossamer.proto.CallWindow;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,17 +31,24 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the observer's reports, and publishes them with the names of callers and callees. Its thread starts once their directory exists. */
+/** Reads the observer's reports, and publishes them with the names of callers and callees. Its thread starts once the helper is turned on. */
 public final class CallsModule implements NodeModule {
     private static final Logger LOG = LoggerFactory.getLogger(CallsModule.class);
     private static final Duration PERIOD = Duration.ofSeconds(1);
-    private static final Duration DIRECTORY_PERIOD = Duration.ofSeconds(5);
+    private static final Duration CHECK_PERIOD = Duration.ofSeconds(5);
+    private static final Path UNIT_LINK = Path.of("/etc/systemd/system/multi-user.target.wants/gossamer-calls.service");
     private static final long NAMING_MILLIS_MAX = 1_000;
 
     private final NodeContext context;
     private final LocalPrograms host;
     private final Topic<CallWindow> windows;
     private final Path directory;
+    private final Installation installation = Installation.of(System.getenv());
+
+    /** False for a daemon that does not stand for its host, such as the demo's, which leaves the reports of the host's service alone. */
+    private final boolean wanted;
+
+    private final CallsStatus status;
     private final Optional<HelperProcess> child;
     private final ReportReader reader;
     private final LocalParties local;
@@ -65,6 +75,11 @@ public final class CallsModule implements NodeModule {
         this.windows = windows;
         CallsConfig config = context.config().section(CallsConfig.SECTION);
         directory = config.reportDirectory(context.dataDirectory());
+        wanted = config.observe()
+                || !config.hasDefaultDirectory()
+                || installation == Installation.SYSTEMD
+                || context.config().section(HostWatchConfig.SECTION).enabled();
+        status = new CallsStatus(installation, config);
         reader = new ReportReader(new ReportFiles(directory));
         local = new LocalParties(context.config().node().name());
         GossamerConfig.Ports ports = context.config().network().ports();
@@ -87,37 +102,69 @@ public final class CallsModule implements NodeModule {
     @Override
     public void register(Registry registry) {
         parties.register(registry.rpcs());
+        if (wanted) {
+            registry.addStatusFields(reply -> reply.setCalls(status.line(nowNanos())));
+            registry.addProblems(() -> status.problem(nowNanos()).stream().toList());
+            host.warnIfBlind("calls", () -> status.problem(nowNanos()));
+        }
         registry.limits()
                 .watch(
                         "20,000 connections or 2,000 pairs of addresses in the observer of calls",
                         "were not followed",
-                        "exclude the busiest ports",
+                        "add the busiest ports to calls.exclude_ports",
                         () -> reader.last().getUntracked());
         registry.limits()
                 .watch(
                         "3 MiB of packets that wait for the observer of calls",
                         "packets were dropped, and their calls are unknown",
-                        "give the observer more CPU, or lower its budget",
+                        "give the observer more CPU, or lower calls.budget",
                         () -> reader.last().getDroppedPackets());
     }
 
     @Override
     public void start() {
         child.ifPresent(helper -> context.scheduler()
-                .every(thread, PERIOD, "calls helper", () -> helper.supervise(context.clock().monotonicNanos())));
-        startReading();
-        context.scheduler().every(DIRECTORY_PERIOD, "calls directory", this::startReading);
+                .every(thread, PERIOD, "calls helper", () -> helper.supervise(nowNanos())));
+        if (wanted) {
+            checkHelper();
+            context.scheduler().every(CHECK_PERIOD, "calls helper check", this::checkHelper);
+        }
     }
 
-    private void startReading() {
-        if (!reading && (child.isPresent() || Files.isDirectory(directory))) {
+    private long nowNanos() {
+        return context.clock().monotonicNanos();
+    }
+
+    private void checkHelper() {
+        if (!isObserving()) {
+            status.addSilence(
+                    isTurnedOn(),
+                    reader.failure()
+                            .map(reason -> "their helper's reports cannot be read: " + reason)
+                            .or(() -> child.flatMap(HelperProcess::lastFailure)
+                                    .map(reason -> "their helper has stopped: " + reason)),
+                    nowNanos());
+        }
+        if (!reading && !status.isOff()) {
             reading = true;
             context.scheduler().every(thread, PERIOD, "calls", this::readReports);
         }
     }
 
+    private boolean isTurnedOn() {
+        try {
+            return child.isPresent()
+                    || (installation == Installation.SYSTEMD && Files.exists(UNIT_LINK))
+                    || new HelperMarker(directory).isInUse();
+        } catch (IOException unreadable) {
+            // The service's directory is closed to the agent of another user, for which it is not meant.
+            return installation != Installation.BY_HAND || !directory.equals(Path.of(CallsConfig.DEFAULT_DIRECTORY));
+        }
+    }
+
     private void readReports() {
         for (CallReport report : reader.read(context.clock().wallMillis())) {
+            status.add(report, nowNanos());
             local.questionsAbout(report).ifPresent(owners -> await(host.callers(owners))
                     .ifPresent(found -> local.addCallers(owners, found, report.getAtMillis())));
             CallWindow window = builder.build(report);

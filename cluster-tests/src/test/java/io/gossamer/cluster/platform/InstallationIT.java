@@ -29,6 +29,10 @@ class InstallationIT {
             gossamer init --service --set host.watch=false
             """;
 
+    private static final String STATUS = "gossamer status";
+    private static final String MEASURED = "  measured from this host's packets";
+    private static final String PACKET_SOCKETS = "tail -n +2 /proc/net/packet";
+
     private SystemdHost host;
 
     @BeforeEach
@@ -42,7 +46,7 @@ class InstallationIT {
     void removeHost() throws IOException {
         if (host != null) {
             try (SystemdHost closing = host) {
-                System.out.println(closing.sh("journalctl -n 30 -u gossamer"));
+                System.out.println(closing.sh("journalctl -n 30 -u gossamer; journalctl -n 30 -u gossamer-calls"));
             }
         }
     }
@@ -59,10 +63,14 @@ class InstallationIT {
         serveWithPrivateAuthority();
 
         assertThat(host.sh("rpm -i --nodeps *.rpm")).contains("gossamer init --service");
-        startAndRecord();
+        assertThat(startAndRecord()).contains("Started gossamer-calls.service", "TCP and DNS packets", "--no-calls");
         host.sh("rpm -U --force --nodeps *.rpm; systemctl is-enabled gossamer");
         awaitRecordFrom(PACKAGED);
+        host.await(60, STATUS, MEASURED);
         useTheRuntimesModules();
+
+        assertThat(host.sh("gossamer init --service --force --no-calls")).contains("--add-calls");
+        assertThat(host.sh(PACKET_SOCKETS + "; systemctl is-enabled gossamer-calls || true")).isEqualTo("disabled");
 
         Uninstall.stopAndClean(host, false);
         host.sh("rpm -e gossamer");
@@ -81,11 +89,14 @@ class InstallationIT {
         host.sh("apt-get install -y ./*.deb");
         host.removeJava();
         awaitRecordFrom(PACKAGED);
+        assertThat(host.sh(PACKET_SOCKETS)).as("an upgrade reads no packets").isEmpty();
+        addAndRemoveCalls();
 
         Uninstall.stopAndClean(host, false);
         assertThat(host.sh("apt-get remove -y gossamer; apt-get install -y ./*.deb"))
                 .contains("systemctl enable --now gossamer");
-        host.sh("apt purge -y gossamer");
+        host.sh("gossamer init --add-calls; apt purge -y gossamer");
+        assertThat(host.sh(PACKET_SOCKETS + "; find /run /etc/systemd -name 'gossamer-calls*' ! -path '/run/systemd/*'")).isEmpty();
         assertThat(host.file(PACKAGED)).doesNotExist();
         assertThat(host.file("/etc/gossamer")).doesNotExist();
     }
@@ -122,12 +133,36 @@ class InstallationIT {
         assertThat(host.sh("systemctl list-unit-files")).doesNotContain("gossamer");
     }
 
-    private void startAndRecord() throws IOException {
-        host.sh(START);
+    private void addAndRemoveCalls() throws IOException {
+        host.await(30, STATUS, "not measured", "`sudo gossamer init --add-calls`");
+        host.sh("echo 'calls: {exclude_ports: [22]}' >>/etc/gossamer/gossamer.yaml; gossamer init --add-calls");
+        host.await(60, STATUS, MEASURED);
+        String helper = "/proc/$(systemctl show -P MainPID gossamer-calls)";
+        assertThat(host.sh("cat /run/gossamer/calls-options " + helper + "/status " + helper + "/limits"))
+                .contains("--exclude-ports 22,7401,7403,7404,7405 ", "CapEff:\t0000000000002000", "NoNewPrivs:\t1")
+                .containsPattern("Max core file size +0 +0")
+                .doesNotContain("Uid:\t0\t", "Uid:\t" + host.sh("id -u gossamer") + "\t");
+        host.sh("runuser -u gossamer -- test -r /run/gossamer-calls/report-0 -a ! -w /run/gossamer-calls");
+
+        String first = host.sh("echo " + helper);
+        host.sh("sed -i 's/\\[22]/[23]/' /etc/gossamer/gossamer.yaml; systemctl restart gossamer");
+        host.await(60, "test ! -e " + first + " && test -e /run/gossamer-calls/report-0 && " + STATUS, MEASURED);
+
+        host.sh("systemctl stop gossamer-calls");
+        host.await(90, STATUS, "Calls are not measured", "systemctl status gossamer-calls");
+        host.sh("systemctl disable --now gossamer-calls");
+        assertThat(host.await(30, STATUS, "--add-calls")).doesNotContain("Calls are not measured");
+        assertThat(host.sh(PACKET_SOCKETS)).isEmpty();
+    }
+
+    /** Returns what {@code init} printed. */
+    private String startAndRecord() throws IOException {
+        String printed = host.sh(START);
         host.await(
                 120,
                 "curl -fs localhost:7405/readyz && gossamer changes add --service ledger --to 1 && echo added",
                 "added");
+        return printed;
     }
 
     private void awaitRecordFrom(String home) throws IOException {

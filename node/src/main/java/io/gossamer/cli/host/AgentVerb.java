@@ -1,11 +1,14 @@
 package io.gossamer.cli.host;
 
+import io.gossamer.calls.CallsConfig;
+import io.gossamer.calls.helper.HelperOptions;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.LoadedConfig;
+import io.gossamer.core.os.Signals;
 import io.gossamer.core.outbound.Resolver;
 import io.gossamer.daemon.Daemon;
 import io.gossamer.daemon.ground.StartException;
@@ -41,7 +44,7 @@ public final class AgentVerb extends Verb {
     protected ExitCode run() throws InterruptedException {
         // Before the start, which takes seconds: an unheard hang-up ends the process.
         CompletableFuture<Daemon> started = new CompletableFuture<>();
-        if (HangUp.onEach(() -> started.thenAccept(Daemon::reload))) {
+        if (Signals.onEach("HUP", () -> started.thenAccept(Daemon::reload))) {
             markReloadable();
         }
         Resolver.disableJvmCache(); // loading the configuration may look up this host
@@ -52,6 +55,7 @@ public final class AgentVerb extends Verb {
         Daemon daemon = start(config);
         Thread stop = new Thread(daemon::stop, "stop");
         Runtime.getRuntime().addShutdownHook(stop);
+        HelperOptions.ofService(terminal().environment()).ifPresent(options -> writeCallsOptions(options, config));
         started.complete(daemon);
         daemon.awaitStopped();
         return ExitCode.OK;
@@ -70,6 +74,15 @@ public final class AgentVerb extends Verb {
                             "Failed to write to {}, so `systemctl reload` has no effect; use `gossamer reload`",
                             directory,
                             e);
+        }
+    }
+
+    private static void writeCallsOptions(HelperOptions options, GossamerConfig config) {
+        try {
+            options.write(config.section(CallsConfig.SECTION).helperOptions(config.network().ports()));
+        } catch (IOException e) {
+            LoggerFactory.getLogger(AgentVerb.class)
+                    .warn("Failed to write {}, so the helper that measures calls lacks its settings", options.file(), e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.gossamer.cli.host;
 
+import io.gossamer.calls.CallsConfig;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import io.gossamer.cli.exit.CommandException;
@@ -45,6 +46,8 @@ import picocli.CommandLine.Option;
             ""
         })
 public final class InitCommand extends Verb {
+    private static final String OBSERVE = "calls.observe";
+
     @Mixin
     SettingOptions settings;
 
@@ -67,18 +70,32 @@ public final class InitCommand extends Verb {
 
     @Option(
             names = "--add-docker",
-            description = "Only add that helper to an existing service, and restart the service.")
+            description = "Only add the Docker helper to an existing service, and restart the service.")
     boolean addDocker;
 
     @Option(
             names = "--calls",
-            description = "Let the agent measure calls from this host's packets. It then needs CAP_NET_RAW.")
+            description = "Let an agent that you start by hand measure calls from this host's packets. It then needs CAP_NET_RAW.")
     boolean calls;
+
+    @Option(
+            names = "--no-calls",
+            description = "With --service, leave out the helper that measures calls from this host's packets.")
+    boolean noCalls;
+
+    @Option(
+            names = "--add-calls",
+            description = "Only add the helper that measures calls to an existing service, and restart the service.")
+    boolean addCalls;
 
     @Override
     protected ExitCode run() throws IOException, InterruptedException {
-        if (addDocker) {
-            return addDockerHelper();
+        if (noCalls && (calls || addCalls)) {
+            throw new CommandException(
+                    ExitCode.USAGE, "--no-calls contradicts " + (calls ? "--calls" : "--add-calls"));
+        }
+        if (addDocker || addCalls) {
+            return addHelpers();
         }
         Path file = destination();
         if (hasSettings(file) && !force) {
@@ -98,6 +115,12 @@ public final class InitCommand extends Verb {
             throw new CommandException(ExitCode.USAGE, String.join("\ngossamer: ", invalid.problems()), invalid);
         }
         boolean forService = service || (file.equals(SystemService.CONFIG) && managesService());
+        boolean measuresCalls = !noCalls
+                && (values.containsKey(OBSERVE) ? config.section(CallsConfig.SECTION).observe() : service);
+        if (forService || noCalls) {
+            // The service's helper is a unit of its own.
+            values.remove(OBSERVE);
+        }
         Optional<OwnAddress.Choice> address = address(config);
         Optional<InviteReply> invite =
                 settings.join.isEmpty() ? address.map(own -> invite(config, own.address())) : Optional.empty();
@@ -131,7 +154,17 @@ public final class InitCommand extends Verb {
         if (service && DockerHelperService.hasEngine()) {
             offerDockerHelper(out);
         }
-        if (service && SystemService.start()) {
+        if (service && !measuresCalls) {
+            CallsHelperService.turnOff();
+            out.println(CallsHelperService.ADD_LATER);
+        } else if (forService && measuresCalls) {
+            CallsHelperService.prepareDaemon();
+        }
+        boolean started = service && SystemService.start();
+        if (measuresCalls) {
+            offerCallsHelper(out, forService);
+        }
+        if (started) {
             out.println("Started the service. `gossamer status --wait` shows when it is ready.");
         } else if (forService) {
             out.println("Start this node:\n  systemctl enable --now gossamer");
@@ -153,26 +186,53 @@ public final class InitCommand extends Verb {
         }
     }
 
-    private ExitCode addDockerHelper() throws IOException, InterruptedException {
+    /** A host that cannot run the helper still gets its daemon. */
+    private void offerCallsHelper(PrintStream out, boolean forService) throws IOException, InterruptedException {
+        if (!forService) {
+            out.println("The agent will start a helper to measure the calls between programs, so it needs root or CAP_NET_RAW.");
+            out.println(CallsHelperService.NOTICE + "\nTo turn it off, set calls.observe to false.\n");
+            return;
+        }
+        try {
+            CallsHelperService.setUp(out);
+        } catch (CommandException failed) {
+            terminal().err().println("gossamer: " + failed.getMessage());
+            out.println(CallsHelperService.ADD_LATER);
+        }
+    }
+
+    private ExitCode addHelpers() throws IOException, InterruptedException {
+        String option = addDocker ? "--add-docker" : "--add-calls";
         if (noDocker
+                || calls
+                || noCalls
                 || force
                 || secretFile != null
                 || settings.file != null
                 || !settings.flags().isEmpty()) {
-            throw new CommandException(ExitCode.USAGE, "--add-docker changes no setting; leave out the other options");
+            throw new CommandException(ExitCode.USAGE, option + " changes no setting; leave out the other options");
         }
         if (!managesService() || !hasSettings(SystemService.CONFIG)) {
             throw new CommandException(
                     ExitCode.REFUSED,
-                    "--add-docker needs root, and a service that `gossamer init --service` has set up");
+                    option + " needs root, and a service that `gossamer init --service` has set up");
         }
-        Optional<String> obstacle = DockerHelperService.obstacle();
+        Optional<String> obstacle = addDocker ? DockerHelperService.obstacle() : Optional.empty();
         if (obstacle.isPresent()) {
             throw new CommandException(ExitCode.REFUSED, obstacle.get());
         }
         SystemService.user();
-        DockerHelperService.setUp(terminal().out());
-        if (SystemService.start()) {
+        if (addDocker) {
+            DockerHelperService.setUp(terminal().out());
+        }
+        if (addCalls) {
+            CallsHelperService.prepareDaemon();
+        }
+        boolean restarted = SystemService.start();
+        if (addCalls) {
+            CallsHelperService.setUp(terminal().out());
+        }
+        if (restarted) {
             terminal().out().println("Restarted the service.");
         }
         return ExitCode.OK;
@@ -225,7 +285,7 @@ public final class InitCommand extends Verb {
         Map<String, String> values = new TreeMap<>(JoinLines.SECURE_DEFAULTS);
         values.put("host.logs.discover", "true");
         if (calls) {
-            values.put("calls.observe", "true");
+            values.put(OBSERVE, "true");
         }
         values.putAll(settings.flags());
         // A flag's path is relative to the working directory; in the file it would be relative to the file.

@@ -87,13 +87,17 @@ final class SystemService {
         Files.setOwner(CONFIG, user);
     }
 
+    static boolean isSystemdRunning() {
+        return Files.isDirectory(Path.of("/run/systemd/system"));
+    }
+
     /** Returns false where systemd is not running, as in an image build. */
     static boolean start() throws IOException, InterruptedException {
         return start(UNIT);
     }
 
     static boolean start(String name) throws IOException, InterruptedException {
-        if (!Files.isDirectory(Path.of("/run/systemd/system"))) {
+        if (!isSystemdRunning()) {
             return false;
         }
         run("systemctl", "daemon-reload");

@@ -35,6 +35,7 @@ final class StatusPage {
         row(table, "alerts", reply.getAlertsFiring() + " firing, " + reply.getAlertsPending() + " pending");
         row(table, "raft", raft(reply.getRaft()));
         row(table, "self", self(reply.getSelf()));
+        row(table, "calls", reply.getCalls());
         row(table, "copies", reply.getCopies());
         row(table, "config", reply.getMeshConfig());
         row(table, "ports", ports(reply));
