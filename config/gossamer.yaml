@@ -419,3 +419,13 @@ mirror:
   # replace_after: 1m                   # a duration from 1s to 1d
   # How long a node may be away before its copy becomes this node's own data.
   # adopt_after: 1h                     # a duration from 5s to 30d
+
+calls:
+  # Start the helper that measures calls from this host's packets. It needs CAP_NET_RAW. The service, the chart and the Compose file start it separately.
+  # observe: false                      # true or false
+  # Where that helper writes its reports. With calls.observe, the default is calls in node.data_dir.
+  # directory: /run/gossamer-calls      # a path
+  # Ports whose packets are never read: [22, 8200]. The mesh's own ports are always excluded.
+  # exclude_ports: []                   # a list, each a whole number from 1 to 65535
+  # Packets a second that the helper reads. Above that it samples, and its figures are estimates.
+  # budget: 25000                       # a whole number from 100 to 10000000

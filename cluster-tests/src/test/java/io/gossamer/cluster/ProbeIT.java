@@ -71,6 +71,9 @@ class ProbeIT extends ClusterTest {
             start("n" + i, List.of(first.gossipAddress()));
         }
         mesh.awaitComplete(90);
+        assertThat(ProcessHandle.current().descendants())
+                .as("the tests' daemons read no packets")
+                .noneMatch(process -> process.info().commandLine().orElse("").contains("calls.helper.HelperMain"));
         DaemonProcess third = mesh.running().get(2);
 
         List<ProbeReport> reports = new ArrayList<>();

@@ -249,7 +249,12 @@ public enum Product {
 
     /** The server whose processes are listed under this name. */
     public static Optional<Product> listedAs(String name) {
-        return first(entry -> !entry.commands.isEmpty() && entry.title.equals(name));
+        String title = WorkloadName.instanceOf(name).isPresent() ? WorkloadName.labelOf(name) : name;
+        return first(entry -> !entry.commands.isEmpty() && entry.title.equals(title));
+    }
+
+    public static boolean isTitle(String text) {
+        return first(entry -> entry.title.equals(text)).isPresent();
     }
 
     /** The server that a package contains, such as PostgreSQL for {@code postgresql-15}. */

@@ -46,9 +46,20 @@ public final class WorkloadName {
         return label.substring(label.indexOf('/') + 1);
     }
 
+    /** What tells a host's program from another instance of it, as in "Redis (cache)". */
+    public static Optional<String> instanceOf(String program) {
+        return inParentheses(program).filter(text -> !Product.isTitle(text));
+    }
+
+    private static Optional<String> inParentheses(String program) {
+        int length = labelOf(program).length();
+        return length < program.length()
+                ? Optional.of(program.substring(length + 2, program.length() - 1))
+                : Optional.empty();
+    }
+
     /** The part that may name a server. */
     static String serverOf(String program) {
-        int length = labelOf(program).length();
-        return length < program.length() ? program.substring(length + 2, program.length() - 1) : workloadOf(program);
+        return inParentheses(program).filter(Product::isTitle).orElseGet(() -> workloadOf(program));
     }
 }

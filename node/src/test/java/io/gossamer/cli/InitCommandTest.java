@@ -2,6 +2,7 @@ package io.gossamer.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.calls.CallsConfig;
 import io.gossamer.config.ConfigException;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
@@ -45,6 +46,16 @@ class InitCommandTest {
                 .isEqualTo("rw-------");
         assertThat(init().err()).contains("already exists");
         assertThat(printed).contains(written().network().secret(), "127.0.0.1:7401", "--cluster");
+    }
+
+    @Test
+    void callsAreMeasuredOnlyOnRequest() throws Exception {
+        assertThat(init().out()).doesNotContain("packets");
+        assertThat(written().section(CallsConfig.SECTION).observe()).isFalse();
+        assertThat(init("--force", "--calls", "--no-calls").err()).contains("contradicts");
+        assertThat(init("--add-calls").err()).contains("--add-calls changes no setting");
+        assertThat(init("--force", "--calls").out()).contains("TCP and DNS packets", "CAP_NET_RAW");
+        assertThat(written().section(CallsConfig.SECTION).observe()).isTrue();
     }
 
     @Test

@@ -63,6 +63,7 @@ class InterruptedDemoIT {
     void whenTheMeshRuns() throws Exception {
         Await.until("the demo has a mesh", 150, () -> said().contains("the mesh is complete") || !demo.isAlive());
         awaitChildren(4);
+        assertThat(children).as("the demo reads no packets").noneMatch(child -> hasArgument(child, "calls.helper"));
         assertInterruptLeavesNothing();
     }
 
@@ -76,10 +77,14 @@ class InterruptedDemoIT {
 
     /** The launcher's own subshells are descendants too, before the demo has even started. */
     private static boolean isDaemon(ProcessHandle process) {
+        return hasArgument(process, "--port-base");
+    }
+
+    private static boolean hasArgument(ProcessHandle process, String part) {
         try {
             // ProcessHandle.Info truncates a command line as long as the daemon's.
             return Files.readString(Path.of("/proc/" + process.pid() + "/cmdline"))
-                    .contains("--port-base");
+                    .contains(part);
         } catch (IOException ended) {
             return false;
         }

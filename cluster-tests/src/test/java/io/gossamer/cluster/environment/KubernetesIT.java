@@ -59,6 +59,28 @@ class KubernetesIT {
     }
 
     @Test
+    void packetsAreReadOnlyWithTheSwitch() throws IOException {
+        assertThat(render().text()).doesNotContain("NET_RAW", "calls-helper");
+        assertThat(render("--set", "access=null").text()).contains("DaemonSet").doesNotContain("NET_RAW");
+        String manifest = render("--set", "access.calls=true").text();
+        for (Object document : new Load(LoadSettings.builder().build()).loadAllFromString(manifest)) {
+            JsonObject object = new Gson().toJsonTree(document).getAsJsonObject();
+            objects.put(object.get("kind").getAsString(), object);
+        }
+        List<JsonElement> containers = at(objects.get("DaemonSet"), "spec", "template", "spec", "containers")
+                .getAsJsonArray()
+                .asList();
+        assertThat(containers).hasSize(2);
+        assertThat(containers.get(0).toString())
+                .contains("{\"name\":\"calls\",\"mountPath\":\"/run/gossamer-calls\",\"readOnly\":true}", "RUNTIME_DIRECTORY")
+                .doesNotContain("NET_RAW");
+        assertThat(containers.get(1).toString())
+                .contains("calls-helper", "--reuid=7403", "--ambient-caps=+net_raw")
+                .doesNotContain("/etc/gossamer");
+        assertThat(objects.get("StatefulSet").toString()).doesNotContain("calls-helper");
+    }
+
+    @Test
     void settingsThatWouldLosePagesAreRefused() throws IOException {
         assertThat(render("--set", "config.alerting.receivers=null").text()).contains("alerts would reach nobody");
         assertThat(render("--set", "voters.replicas=2").code()).isNotZero();

@@ -172,19 +172,19 @@ class HostFaultsIT {
                                                 + CLIENT),
                         page -> assertThat(page)
                                 .startsWith(
-                                        "program_crash_loop: Redis (port 6380) on db-1 keeps exiting: 3 times in 5 minutes"),
+                                        "program_crash_loop: Redis (uid 2002) on db-1 keeps exiting: 3 times in 5 minutes"),
                         page -> assertThat(page)
                                 .isEqualTo(
-                                        "program_descriptors: nginx (port 8080) on db-1 has run out of file descriptors (40 of 40)"
+                                        "program_descriptors: nginx (uid 2006) on db-1 has run out of file descriptors (40 of 40)"
                                                 + CLIENT),
                         page -> assertThat(page)
-                                .matches("program_down: Redis \\(port 6379\\) on db-1 exited " + AT + ".*" + CLIENT),
+                                .matches("program_down: Redis \\(uid 2001\\) on db-1 exited " + AT + ".*" + CLIENT),
                         page -> assertThat(page)
-                                .matches("program_down: Redis \\(port 6382\\) on db-1 was killed for lack of memory "
+                                .matches("program_down: Redis \\(uid 2004\\) on db-1 was killed for lack of memory "
                                         + AT + CLIENT),
                         page -> assertThat(page)
                                 .isEqualTo(
-                                        "program_stuck: Redis (port 6381) on db-1 is frozen: its process is suspended"
+                                        "program_stuck: Redis (uid 2003) on db-1 is frozen: its process is suspended"
                                                 + CLIENT));
         assertThat(host.pages("firing"))
                 .filteredOn(page -> page.getAsJsonObject("labels").toString().contains("\"ports\":\"6379\""))
@@ -194,7 +194,7 @@ class HostFaultsIT {
         assertThat(servers().get(5432).get("problem").getAsString()).matches("PostgreSQL on db-1 exited " + AT + ".*");
         assertThat(host.get("alerts").toString()).contains("after /mnt/db filled");
         assertThat(servers().get(6383).get("state").getAsString()).isEqualTo("stopped");
-        assertThat(host.get("changes").toString()).contains("\"nginx on db-1 restarted\"");
+        assertThat(host.get("changes").toString()).contains("\"nginx (root) on db-1 restarted\"");
 
         aRestartedDaemonKeepsItsAlerts(daemon);
     }

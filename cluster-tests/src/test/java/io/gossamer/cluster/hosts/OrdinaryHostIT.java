@@ -117,7 +117,7 @@ class OrdinaryHostIT {
 
         host.stop(retired);
         host.stop(expected);
-        assertThat(awaitPages("firing", 1).get(0)).startsWith("program_down: Redis (port 6381) on web exited");
+        assertThat(awaitPages("firing", 1).get(0)).startsWith("program_down: Redis (uid 6381) on web exited");
         assertThat(states(6380)).containsExactly("stopped");
 
         host.run("kill -9 " + shop);

@@ -73,6 +73,8 @@ public final class ProgramWatcher implements AutoCloseable {
     private final DiagSockets diag = new DiagSockets();
     private final KernelExits exits;
     private final Discovery discovery;
+    private final InstanceNames instances;
+    private List<ProcessEntry> namedRoots = List.of();
     private final ServerTracker tracker;
     private final Optional<UnitTracker> units;
     private List<ProgramProblem> problems = List.of();
@@ -125,6 +127,7 @@ public final class ProgramWatcher implements AutoCloseable {
                         && proc.text("1/comm").matches("(systemd\n)?")
                 ? Optional.of(new UnitTracker(node, new Systemd(), journal, new OldFailures(dataDirectory)))
                 : Optional.empty();
+        instances = new InstanceNames(dataDirectory, new UserNames(config.root())::of);
         discovery = new Discovery(proc, table, this::listSockets);
         sampler = new SocketSampler(
                 table,
@@ -170,12 +173,45 @@ public final class ProgramWatcher implements AutoCloseable {
         if (family.root().pid == ownPid) {
             return LocalCallers.DAEMON;
         }
-        String known = KnownPrograms.name(family.command(), family.scope());
-        String application = family.root().application;
         return service(family)
                 .or(() -> pods.find(family.scope().platformId()).map(Pods.Identity::service))
-                .orElseGet(() ->
-                        Escape.line(known.equals(family.command()) && !application.isEmpty() ? application : known));
+                .orElseGet(() -> family.scope().container().isEmpty()
+                        ? instances.name(plainName(family), family)
+                        : plainName(family));
+    }
+
+    private static String plainName(Family family) {
+        String known = KnownPrograms.name(family.command(), family.scope());
+        String application = family.root().application;
+        return Escape.line(known.equals(family.command()) && !application.isEmpty() ? application : known);
+    }
+
+    /** Containers and traced programs have names of their own. What a logged-in user runs counts only if it listens. */
+    private void nameInstances(List<Discovery.Listening> listening, boolean full) {
+        List<ProcessEntry> serving = listening.stream()
+                .flatMap(each -> Stream.ofNullable(each.family()))
+                .map(Family::root)
+                .toList();
+        List<ProcessEntry> roots = Stream.concat(serving.stream(), discovery.families().stream().map(Family::root)).toList();
+        if (!full && roots.equals(namedRoots)) {
+            return;
+        }
+        namedRoots = roots;
+        List<InstanceNames.Instance> running = new ArrayList<>();
+        Set<InstanceNames.Instance> servers = new HashSet<>();
+        for (Family family : discovery.families()) {
+            boolean serves = serving.contains(family.root());
+            if ((serves || !(family.scope().isSession() || KnownPrograms.isWrapper(family.command())))
+                    && family.scope().container().isEmpty()
+                    && service(family).isEmpty()) {
+                InstanceNames.Instance instance = InstanceNames.Instance.of(plainName(family), family);
+                if (family.root().pid != ownPid && !instance.program().equals(LocalCallers.DAEMON)) {
+                    running.add(instance);
+                    servers.addAll(serves ? Set.of(instance) : Set.of());
+                }
+            }
+        }
+        instances.update(running, servers);
     }
 
     private Optional<String> service(Family family) {
@@ -207,6 +243,7 @@ public final class ProgramWatcher implements AutoCloseable {
         }
         scannedMillis = clock.wallMillis();
         ServerTracker.Scan scan = new ServerTracker.Scan(current, now, scannedMillis, full, isDuringOomKill(now));
+        nameInstances(listening, full);
         tracker.update(listening, discovery.families(), scan);
         problems = units.map(all -> all.update(tracker.servers(), tracker.problems(), scan))
                 .orElseGet(tracker::problems);
@@ -449,7 +486,7 @@ public final class ProgramWatcher implements AutoCloseable {
                 .map(process -> new Usage(
                         Escape.line(pods.find(process.scope.platformId())
                                 .map(Pods.Identity::service)
-                                .orElseGet(() -> KnownPrograms.name(process.command, process.scope))),
+                                .orElseGet(() -> instances.name(KnownPrograms.name(process.command, process.scope), new Family(process, List.of(process))))),
                         (double) process.residentPages * table.pageBytes()));
     }
 

@@ -4,6 +4,7 @@ import io.gossamer.inventory.Pods;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramLogPaths;
 import io.gossamer.time.Clock;
+import io.gossamer.topology.WorkloadName;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,7 +78,7 @@ final class ProgramLogs {
                 || unit.matches("(?:crond?|anacron|atd|rc-local)\\.service")) {
             return false;
         }
-        return unit.startsWith(program.getName().toLowerCase(Locale.ROOT))
+        return unit.startsWith(WorkloadName.labelOf(program.getName()).toLowerCase(Locale.ROOT))
                 || standard.isChildOfInit(program.getPid())
                 || running.stream()
                         .noneMatch(other ->
@@ -96,11 +97,12 @@ final class ProgramLogs {
 
     void restore(List<ProgramLogPaths> saved) {
         programs = saved;
-        // The most exact pattern wins, so that shop-worker.log is not taken for a log of shop.
+        // The most exact pattern wins, so that shop-worker.log is not taken for a log of shop. Of equal ones, that of the plain name does.
         sources = saved.stream()
                 .flatMap(program -> program.getPatternsList().stream()
                         .map(pattern -> FileSource.ofProgram(pattern, program.getName())))
-                .sorted(Comparator.comparingInt(source -> -(source.pattern() + "*").indexOf('*')))
+                .sorted(Comparator.comparingInt((FileSource source) -> -(source.pattern() + "*").indexOf('*'))
+                        .thenComparing(source -> WorkloadName.instanceOf(source.service()).isPresent()))
                 .toList();
     }
 

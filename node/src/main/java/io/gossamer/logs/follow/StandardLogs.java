@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gossamer.core.os.ProcFiles;
 import io.gossamer.proto.Program;
 import io.gossamer.topology.Product;
+import io.gossamer.topology.WorkloadName;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -98,15 +99,33 @@ final class StandardLogs {
                 }
             }
         }
-        return patterns.stream().limit(PATTERNS_MAX).toList();
+        Stream<String> own = WorkloadName.instanceOf(program.getName()).stream().flatMap(instance -> patterns.stream()
+                .flatMap(pattern -> search.expand(pattern, (directory, unreadable) -> {}).stream())
+                .filter(file -> isOfInstance(file, instance))
+                .map(FileNames::text)
+                .filter(PLAIN_PATH.asMatchPredicate())
+                .limit(PATTERNS_MAX));
+        return Stream.concat(patterns.stream().limit(PATTERNS_MAX), own).distinct().toList();
+    }
+
+    /** Instances of a program share its patterns. A file belongs to the one whose name ends its own, or that is named after its owner. */
+    private static boolean isOfInstance(Path file, String instance) {
+        try {
+            String owner = Files.getOwner(file).getName();
+            return List.of(owner, "user " + owner, "uid " + owner).contains(instance)
+                    || FileNames.text(file).matches(".*[/_.@-]" + Pattern.quote(instance) + "\\.log");
+        } catch (IOException absent) {
+            return false;
+        }
     }
 
     private static List<String> names(Program program, List<String> arguments) {
         Matcher title = TITLE.matcher(arguments.isEmpty() ? "" : arguments.get(0));
+        String plain = WorkloadName.labelOf(program.getName());
         String unit = UNIT_SUFFIX.matcher(program.getUnit()).replaceFirst("");
         return Stream.of(
-                        program.getName(),
-                        program.getName().toLowerCase(Locale.ROOT),
+                        plain,
+                        plain.toLowerCase(Locale.ROOT),
                         program.getCommand(),
                         unit,
                         SERVER_SUFFIX.matcher(unit).replaceFirst(""),

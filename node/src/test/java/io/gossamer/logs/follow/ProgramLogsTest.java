@@ -75,6 +75,21 @@ class ProgramLogsTest {
     }
 
     @Test
+    void instancesOfAServerGetTheirOwnFiles() throws Exception {
+        List<String> files = List.of("redis-server.log", "redis-server-cache.log", "redis-server-old-cache-2.log");
+        for (String file : files) {
+            append("log/redis/" + file, "");
+        }
+        follower();
+        programs.update(List.of(
+                server(7, "Redis (cache)", 110).toBuilder().setCommand("redis-server").build(),
+                server(8, "Redis", 110).toBuilder().setCommand("redis-server").build()));
+
+        assertThat(files.stream().map(file -> programs.ofFile(root + "/log/redis/" + file, "")))
+                .containsExactly("Redis", "Redis (cache)", "Redis");
+    }
+
+    @Test
     void logsAreFollowedAfterTheirProgramHasEndedAndTheDaemonHasRestarted() throws Exception {
         List<String> files = List.of(
                 "log/redmine/default/production.log",
