@@ -78,7 +78,8 @@ public final class CallsModule implements NodeModule {
         wanted = config.observe()
                 || !config.hasDefaultDirectory()
                 || installation == Installation.SYSTEMD
-                || context.config().section(HostWatchConfig.SECTION).enabled();
+                || (context.config().section(HostWatchConfig.SECTION).enabled()
+                        && "Linux".equals(System.getProperty("os.name")));
         status = new CallsStatus(installation, config);
         reader = new ReportReader(new ReportFiles(directory));
         local = new LocalParties(context.config().node().name());
@@ -123,8 +124,8 @@ public final class CallsModule implements NodeModule {
 
     @Override
     public void start() {
-        child.ifPresent(helper -> context.scheduler()
-                .every(thread, PERIOD, "calls helper", () -> helper.supervise(nowNanos())));
+        child.ifPresent(helper ->
+                context.scheduler().every(thread, PERIOD, "calls helper", () -> helper.supervise(nowNanos())));
         if (wanted) {
             checkHelper();
             context.scheduler().every(CHECK_PERIOD, "calls helper check", this::checkHelper);

@@ -32,7 +32,8 @@ class CallsConfigTest {
     void theMeshsOwnPortsAreAlwaysExcluded() throws ConfigException {
         GossamerConfig config =
                 load(Map.of("calls.exclude_ports", "[8200, 22]", "calls.budget", "900", "network.ports.http", "9000"));
-        assertThat(config.section(CallsConfig.SECTION).helperOptions(config.network().ports()))
+        assertThat(config.section(CallsConfig.SECTION)
+                        .helperOptions(config.network().ports()))
                 .containsExactly("--exclude-ports", "22,7401,7403,7404,8200,9000", "--budget", "900");
     }
 
@@ -48,11 +49,13 @@ class CallsConfigTest {
     void theMeshWideConfigurationSetsNone(String setting) throws ConfigException {
         String yaml = "calls: {" + setting + "}";
         List<String> warnings = new ArrayList<>();
-        assertThat(SharedConfig.parse(yaml, "mesh.yaml", Map.of(), warnings).sections()).isEmpty();
+        assertThat(SharedConfig.parse(yaml, "mesh.yaml", Map.of(), warnings).sections())
+                .isEmpty();
         assertThat(warnings).singleElement().asString().contains("Not applied", "calls.");
 
         GossamerConfig own = load(Map.of("calls.exclude_ports", "22"));
-        GossamerConfig merged = SharedConfig.stored(yaml + "\nalerting: {repeat_after: 2h}").over(own);
+        GossamerConfig merged =
+                SharedConfig.stored(yaml + "\nalerting: {repeat_after: 2h}").over(own);
         assertThat(merged.section(CallsConfig.SECTION)).isEqualTo(own.section(CallsConfig.SECTION));
     }
 }

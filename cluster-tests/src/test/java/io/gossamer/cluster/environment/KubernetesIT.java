@@ -72,7 +72,9 @@ class KubernetesIT {
                 .asList();
         assertThat(containers).hasSize(2);
         assertThat(containers.get(0).toString())
-                .contains("{\"name\":\"calls\",\"mountPath\":\"/run/gossamer-calls\",\"readOnly\":true}", "RUNTIME_DIRECTORY")
+                .contains(
+                        "{\"name\":\"calls\",\"mountPath\":\"/run/gossamer-calls\",\"readOnly\":true}",
+                        "RUNTIME_DIRECTORY")
                 .doesNotContain("NET_RAW");
         assertThat(containers.get(1).toString())
                 .contains("calls-helper", "--reuid=7403", "--ambient-caps=+net_raw")

@@ -44,7 +44,8 @@ class CallsHelperIT {
     }
 
     private void awaitStatus(String field, String part) {
-        Await.until(field + " to say " + part, 60, () -> String.valueOf(get("status").get(field))
+        Await.until(field + " to say " + part, 60, () -> String.valueOf(
+                        get("status").get(field))
                 .contains(part));
     }
 
@@ -97,6 +98,7 @@ class CallsHelperIT {
         assertThat(String.valueOf(get("status").get("problems"))).doesNotContain("Calls");
 
         host.run("kill -9 " + agent);
-        Await.until("the helper to end with its agent", 20, () -> host.run(PACKET_SOCKETS).isEmpty());
+        Await.until("the helper to end with its agent", 20, () -> host.run(PACKET_SOCKETS)
+                .isEmpty());
     }
 }

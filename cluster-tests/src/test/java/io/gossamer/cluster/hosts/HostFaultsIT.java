@@ -183,9 +183,8 @@ class HostFaultsIT {
                                 .matches("program_down: Redis \\(uid 2004\\) on db-1 was killed for lack of memory "
                                         + AT + CLIENT),
                         page -> assertThat(page)
-                                .isEqualTo(
-                                        "program_stuck: Redis (uid 2003) on db-1 is frozen: its process is suspended"
-                                                + CLIENT));
+                                .isEqualTo("program_stuck: Redis (uid 2003) on db-1 is frozen: its process is suspended"
+                                        + CLIENT));
         assertThat(host.pages("firing"))
                 .filteredOn(page -> page.getAsJsonObject("labels").toString().contains("\"ports\":\"6379\""))
                 .singleElement()

@@ -28,10 +28,12 @@ class HostComposeIT {
             install -d -o 7402 -g 7401 -m 750 /var/lib/gossamer-docker
             cd /
             tar -c --exclude 'usr/bin/docker*' --exclude 'usr/bin/containerd*' --exclude usr/bin/ctr \\
+                --no-recursion opt opt/gossamer run usr usr/lib var var/lib tmp --recursion \\
                 bin lib lib64 etc usr/bin usr/lib64 usr/lib/jvm usr/lib/*-linux-gnu opt/gossamer/{bin,lib} var/lib/gossamer* |
               docker import -c 'USER 7401:7401' -c 'ENTRYPOINT ["gossamer"]' -c 'CMD ["agent"]' \\
                 -c 'ENV PATH=/opt/gossamer/bin:/usr/bin GOSSAMER_CDS=off GOSSAMER_MEMORY=small' - gossamer:local
             """;
+
     private static final String COMPOSE =
             "DOCKER_GID=$(stat -c %g /run/docker.sock) docker compose -f /srv/compose.yaml ";
     private static final String STATUS = COMPOSE + "exec -T agent gossamer status";

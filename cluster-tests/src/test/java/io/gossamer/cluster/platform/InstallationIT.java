@@ -70,7 +70,8 @@ class InstallationIT {
         useTheRuntimesModules();
 
         assertThat(host.sh("gossamer init --service --force --no-calls")).contains("--add-calls");
-        assertThat(host.sh(PACKET_SOCKETS + "; systemctl is-enabled gossamer-calls || true")).isEqualTo("disabled");
+        assertThat(host.sh(PACKET_SOCKETS + "; systemctl is-enabled gossamer-calls || true"))
+                .isEqualTo("disabled");
 
         Uninstall.stopAndClean(host, false);
         host.sh("rpm -e gossamer");
@@ -96,7 +97,9 @@ class InstallationIT {
         assertThat(host.sh("apt-get remove -y gossamer; apt-get install -y ./*.deb"))
                 .contains("systemctl enable --now gossamer");
         host.sh("gossamer init --add-calls; apt purge -y gossamer");
-        assertThat(host.sh(PACKET_SOCKETS + "; find /run /etc/systemd -name 'gossamer-calls*' ! -path '/run/systemd/*'")).isEmpty();
+        assertThat(host.sh(
+                        PACKET_SOCKETS + "; find /run /etc/systemd -name 'gossamer-calls*' ! -path '/run/systemd/*'"))
+                .isEmpty();
         assertThat(host.file(PACKAGED)).doesNotExist();
         assertThat(host.file("/etc/gossamer")).doesNotExist();
     }

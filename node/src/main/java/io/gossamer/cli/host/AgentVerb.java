@@ -79,10 +79,14 @@ public final class AgentVerb extends Verb {
 
     private static void writeCallsOptions(HelperOptions options, GossamerConfig config) {
         try {
-            options.write(config.section(CallsConfig.SECTION).helperOptions(config.network().ports()));
+            options.write(config.section(CallsConfig.SECTION)
+                    .helperOptions(config.network().ports()));
         } catch (IOException e) {
             LoggerFactory.getLogger(AgentVerb.class)
-                    .warn("Failed to write {}, so the helper that measures calls lacks its settings", options.file(), e);
+                    .warn(
+                            "Failed to write {}, so the helper that measures calls lacks its settings",
+                            options.file(),
+                            e);
         }
     }
 

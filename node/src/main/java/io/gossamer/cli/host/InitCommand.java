@@ -75,7 +75,8 @@ public final class InitCommand extends Verb {
 
     @Option(
             names = "--calls",
-            description = "Let an agent that you start by hand measure calls from this host's packets. It then needs CAP_NET_RAW.")
+            description =
+                    "Let an agent that you start by hand measure calls from this host's packets. It then needs CAP_NET_RAW.")
     boolean calls;
 
     @Option(
@@ -91,8 +92,7 @@ public final class InitCommand extends Verb {
     @Override
     protected ExitCode run() throws IOException, InterruptedException {
         if (noCalls && (calls || addCalls)) {
-            throw new CommandException(
-                    ExitCode.USAGE, "--no-calls contradicts " + (calls ? "--calls" : "--add-calls"));
+            throw new CommandException(ExitCode.USAGE, "--no-calls contradicts " + (calls ? "--calls" : "--add-calls"));
         }
         if (addDocker || addCalls) {
             return addHelpers();
@@ -116,7 +116,9 @@ public final class InitCommand extends Verb {
         }
         boolean forService = service || (file.equals(SystemService.CONFIG) && managesService());
         boolean measuresCalls = !noCalls
-                && (values.containsKey(OBSERVE) ? config.section(CallsConfig.SECTION).observe() : service);
+                && (values.containsKey(OBSERVE)
+                        ? config.section(CallsConfig.SECTION).observe()
+                        : service);
         if (forService || noCalls) {
             // The service's helper is a unit of its own.
             values.remove(OBSERVE);
@@ -189,7 +191,8 @@ public final class InitCommand extends Verb {
     /** A host that cannot run the helper still gets its daemon. */
     private void offerCallsHelper(PrintStream out, boolean forService) throws IOException, InterruptedException {
         if (!forService) {
-            out.println("The agent will start a helper to measure the calls between programs, so it needs root or CAP_NET_RAW.");
+            out.println(
+                    "The agent will start a helper to measure the calls between programs, so it needs root or CAP_NET_RAW.");
             out.println(CallsHelperService.NOTICE + "\nTo turn it off, set calls.observe to false.\n");
             return;
         }
@@ -214,8 +217,7 @@ public final class InitCommand extends Verb {
         }
         if (!managesService() || !hasSettings(SystemService.CONFIG)) {
             throw new CommandException(
-                    ExitCode.REFUSED,
-                    option + " needs root, and a service that `gossamer init --service` has set up");
+                    ExitCode.REFUSED, option + " needs root, and a service that `gossamer init --service` has set up");
         }
         Optional<String> obstacle = addDocker ? DockerHelperService.obstacle() : Optional.empty();
         if (obstacle.isPresent()) {

@@ -102,7 +102,8 @@ final class InstanceNames {
 
     /** @param listening those of the running instances that have a port */
     void update(Collection<Instance> running, Set<Instance> listening) {
-        Map<String, List<Instance>> byProgram = running.stream().distinct().collect(Collectors.groupingBy(Instance::program));
+        Map<String, List<Instance>> byProgram =
+                running.stream().distinct().collect(Collectors.groupingBy(Instance::program));
         byProgram.forEach((program, instances) -> assign(program, instances, listening));
         Set<Instance> alive = new HashSet<>(running);
         for (Instance oldest : List.copyOf(qualifiers.keySet())) {
@@ -125,7 +126,9 @@ final class InstanceNames {
                     .or(() -> only(unnamed, listening::contains))
                     .or(() -> only(unnamed, each -> listening.contains(each) && isStandard(each)));
         }
-        if (first.isPresent() && (listening.contains(first.get()) || !holder.map(Holder::served).orElse(false))) {
+        if (first.isPresent()
+                && (listening.contains(first.get())
+                        || !holder.map(Holder::served).orElse(false))) {
             plain.put(program, new Holder(first.get(), listening.contains(first.get())));
         }
         for (Instance instance : unnamed) {
@@ -190,6 +193,7 @@ final class InstanceNames {
     }
 
     private static String line(Instance instance, String qualifier) {
-        return instance.program() + "\t" + Escape.line(instance.unit()) + "\t" + instance.uid() + "\t" + qualifier + "\n";
+        return instance.program() + "\t" + Escape.line(instance.unit()) + "\t" + instance.uid() + "\t" + qualifier
+                + "\n";
     }
 }

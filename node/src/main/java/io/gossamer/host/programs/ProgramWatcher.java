@@ -192,7 +192,9 @@ public final class ProgramWatcher implements AutoCloseable {
                 .flatMap(each -> Stream.ofNullable(each.family()))
                 .map(Family::root)
                 .toList();
-        List<ProcessEntry> roots = Stream.concat(serving.stream(), discovery.families().stream().map(Family::root)).toList();
+        List<ProcessEntry> roots = Stream.concat(
+                        serving.stream(), discovery.families().stream().map(Family::root))
+                .toList();
         if (!full && roots.equals(namedRoots)) {
             return;
         }
@@ -486,7 +488,9 @@ public final class ProgramWatcher implements AutoCloseable {
                 .map(process -> new Usage(
                         Escape.line(pods.find(process.scope.platformId())
                                 .map(Pods.Identity::service)
-                                .orElseGet(() -> instances.name(KnownPrograms.name(process.command, process.scope), new Family(process, List.of(process))))),
+                                .orElseGet(() -> instances.name(
+                                        KnownPrograms.name(process.command, process.scope),
+                                        new Family(process, List.of(process))))),
                         (double) process.residentPages * table.pageBytes()));
     }
 

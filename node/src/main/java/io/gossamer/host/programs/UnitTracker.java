@@ -298,6 +298,7 @@ final class UnitTracker {
 
     private boolean isIgnored(Unit unit, Collection<Server> servers, HostWatchConfig config) {
         return unit.state.isShortLived()
+                || unit.name.equals("gossamer-calls.service") // host_blind warns of it, and no user is affected
                 || old.units().contains(unit.name)
                 || config.ignored().stream().anyMatch(unit::matches)
                 || servers.stream()

@@ -97,12 +97,14 @@ final class ProgramLogs {
 
     void restore(List<ProgramLogPaths> saved) {
         programs = saved;
-        // The most exact pattern wins, so that shop-worker.log is not taken for a log of shop. Of equal ones, that of the plain name does.
+        // The most exact pattern wins, so that shop-worker.log is not taken for a log of shop. Of equal ones, that of
+        // the plain name does.
         sources = saved.stream()
                 .flatMap(program -> program.getPatternsList().stream()
                         .map(pattern -> FileSource.ofProgram(pattern, program.getName())))
                 .sorted(Comparator.comparingInt((FileSource source) -> -(source.pattern() + "*").indexOf('*'))
-                        .thenComparing(source -> WorkloadName.instanceOf(source.service()).isPresent()))
+                        .thenComparing(source ->
+                                WorkloadName.instanceOf(source.service()).isPresent()))
                 .toList();
     }
 

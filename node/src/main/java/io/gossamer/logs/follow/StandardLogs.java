@@ -105,7 +105,9 @@ final class StandardLogs {
                 .map(FileNames::text)
                 .filter(PLAIN_PATH.asMatchPredicate())
                 .limit(PATTERNS_MAX));
-        return Stream.concat(patterns.stream().limit(PATTERNS_MAX), own).distinct().toList();
+        return Stream.concat(patterns.stream().limit(PATTERNS_MAX), own)
+                .distinct()
+                .toList();
     }
 
     /** Instances of a program share its patterns. A file belongs to the one whose name ends its own, or that is named after its owner. */

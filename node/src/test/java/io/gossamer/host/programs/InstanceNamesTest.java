@@ -104,7 +104,10 @@ class InstanceNamesTest {
                 .mapToObj(number -> new Instance("Redis", "run-u" + number + ".service", 0))
                 .toArray(Instance[]::new);
         many[0] = CACHE;
-        assertThat(serve(many)).startsWith("Redis (cache)").filteredOn(name -> name.contains("(")).hasSizeLessThanOrEqualTo(InstanceNames.QUALIFIED_MAX);
+        assertThat(serve(many))
+                .startsWith("Redis (cache)")
+                .filteredOn(name -> name.contains("("))
+                .hasSizeLessThanOrEqualTo(InstanceNames.QUALIFIED_MAX);
         assertThat(serve(CACHE, STANDARD)).first().isEqualTo("Redis (cache)");
     }
 }

@@ -129,6 +129,12 @@ class UnitTrackerTest implements UnitTracker.Manager {
         assertThat(pass(150)).isEmpty();
     }
 
+    @Test
+    void aFailureOfTheCallsHelperIsLeftToItsWarning() {
+        set("gossamer-calls", FAILED);
+        assertThat(pass(60)).isEmpty();
+    }
+
     private void failAndRestart(int everySeconds) {
         for (int i = 0; i < 3; i++) {
             journal.addEvent("worker.service", UnitJournal.FAILED, seconds * 1000);

@@ -82,7 +82,9 @@ class ProgramLogsTest {
         }
         follower();
         programs.update(List.of(
-                server(7, "Redis (cache)", 110).toBuilder().setCommand("redis-server").build(),
+                server(7, "Redis (cache)", 110).toBuilder()
+                        .setCommand("redis-server")
+                        .build(),
                 server(8, "Redis", 110).toBuilder().setCommand("redis-server").build()));
 
         assertThat(files.stream().map(file -> programs.ofFile(root + "/log/redis/" + file, "")))
