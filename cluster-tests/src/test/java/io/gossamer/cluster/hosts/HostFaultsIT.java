@@ -203,7 +203,7 @@ class HostFaultsIT {
         host.startDaemon("db-1", 7401, CONFIG);
         host.start(2001, redis(6379));
         Await.until("the recovered server's alert to resolve", 90, () -> host.summaries("resolved").stream()
-                .anyMatch(page -> page.contains("6379")));
+                .anyMatch(page -> page.contains("Redis (uid 2001)")));
         assertThat(host.summaries("resolved"))
                 .noneMatch(page -> page.contains("memory") || page.contains("/mnt/db") || page.contains("frozen"));
         assertThat(host.pages("firing")).hasSize(6);
