@@ -12,7 +12,7 @@ import { alertTo, href, linkTo, nodeTo } from "./route.js";
 import { Term } from "./terms.js";
 import { rangeOf } from "./time-range.js";
 import { ServiceCharts } from "./tracing/service-charts.js";
-import { FAILING_RATIO, Service } from "./tracing/shared.js";
+import { FAILING_RATIO, Service, accuracyMark } from "./tracing/shared.js";
 import { clock, count, duration, percent } from "./words.js";
 
 const ROWS_MAX = 5;
@@ -95,7 +95,8 @@ function rankServices(reply) {
     const failing = row.errors / row.count >= FAILING_RATIO;
     const involved = involvementOf(row.service), guilty = involved?.level === "bad";
     return [row.service, { name: row.service, count: Number(row.count), level: failing ? "bad" : (involved?.level ?? "ok"), weight: guilty ? 3 : row.errors / row.count,
-      text: failing ? percent(row.errors / row.count) + " errors" : guilty ? involved.text : "p95 " + duration(row.untimed ? undefined : row.p95Seconds) }];
+      text: (failing ? percent(row.errors / row.count) + " errors" : guilty ? involved.text : "p95 " + duration(row.untimed ? undefined : row.p95Seconds))
+        + (accuracyMark(row) && `, ${row.accuracy}`) }];
   }));
   for (const { name, state } of reply?.unavailable ?? []) {
     if (state === "down" || rows.get(name)?.level !== "bad") rows.set(name, { ...rows.get(name), name, level: { down: "bad", degraded: "warn" }[state] ?? "unknown", weight: 2, text: state });

@@ -15,7 +15,7 @@ import { Programs } from "./programs.js";
 import { go, href, linkTo, nodeTo } from "./route.js";
 import { Term } from "./terms.js";
 import { rangeOf, refreshOf, startEnd } from "./time-range.js";
-import { ErrorRate, Service, rate } from "./tracing/shared.js";
+import { ErrorRate, Service, accuracyMark, rate } from "./tracing/shared.js";
 import { bytes, clock, count, duration, percent, span, stateOf } from "./words.js";
 
 const ROWS_MAX = 500;
@@ -109,7 +109,7 @@ function Forget({ host }) {
 function Services({ host, range }) {
   const { data, failure } = useGet("services", startEnd(range), refreshOf(range));
   const running = (data?.services ?? []).filter((/** @type {any} */ row) => row.nodes.includes(host.name))
-    .map((/** @type {any} */ row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} />`, rate(row.perSecond), html`<${ErrorRate} row=${row} />`, duration(row.untimed ? undefined : row.p95Seconds)] }));
+    .map((/** @type {any} */ row) => ({ key: row.service, cells: [html`<${Service} name=${row.service} />`, accuracyMark(row) + rate(row.perSecond), html`<${ErrorRate} row=${row} />`, duration(row.untimed ? undefined : row.p95Seconds)] }));
   const lost = (data?.unavailable ?? []).filter((/** @type {any} */ one) => one.downNodes.includes(host.name))
     .map((/** @type {any} */ one) => ({ key: one.name, cells: [html`<${Service} name=${one.name} />`, html`<span class="bad">no data</span>`, "", ""] }));
   const rows = [...lost, ...running.filter((/** @type {any} */ row) => !lost.some((/** @type {any} */ one) => one.key === row.key))];

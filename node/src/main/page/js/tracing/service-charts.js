@@ -5,7 +5,7 @@ import { Refusal } from "../parts.js";
 import { TimeChart, secondsAt } from "../time-chart.js";
 import { useRanged } from "../time-range.js";
 import { duration } from "../words.js";
-import { compact } from "./shared.js";
+import { accuracyMark, compact } from "./shared.js";
 
 /** @typedef {import("../time-range.js").Range} Range */
 
@@ -16,7 +16,8 @@ const EXPORT_DELAY_SECONDS = 15;
 function withIdleSteps({ series, stepSeconds, coverage }, end) {
   const known = new Set(series.map(secondsAt));
   const idle = [];
-  if (coverage.missing.length) return series;
+  // Packets come with their idle steps, and a step that is absent was not measured.
+  if (coverage.missing.length || series[0]?.measuredBy) return series;
   for (let time = Math.min(...known); time + stepSeconds <= Math.min(end, Date.now() / 1000 - EXPORT_DELAY_SECONDS); time += stepSeconds) {
     if (!known.has(time)) idle.push({ start: new Date(time * 1000).toISOString(), perSecond: 0, errors: 0 });
   }
@@ -32,9 +33,10 @@ export function ServiceCharts({ service, range, marks }) {
 /** @param {{result: {data: any, earlier: any}, range: Range, marks?: object[]}} props */
 export function SeriesCharts({ result: { data, earlier }, range, marks }) {
   const common = { range, marks, step: data.stepSeconds || 60, rows: withIdleSteps(data, range.end), earlier: earlier?.series };
+  const inexact = data.services.find(accuracyMark)?.accuracy;
   const quantile = (/** @type {string} */ label, /** @type {string} */ colour) => ({ label, colour, fill: label === "p95", value: (/** @type {any} */ point) => (point.untimed ? undefined : point[label + "Seconds"]) });
   return html`<div class="pair">
-    <${TimeChart} ...${common} title="Requests and errors per second" format=${compact} lines=${[
+    <${TimeChart} ...${common} title=${"Requests and errors per second" + (inexact ? ` (${inexact})` : "")} format=${compact} lines=${[
       { label: "requests", colour: "there", fill: true, value: (/** @type {any} */ point) => point.perSecond },
       { label: "errors", colour: "bad", fill: true, value: (/** @type {any} */ point) => (point.perSecond * point.errors) / point.count || 0 }]} />
     <${TimeChart} ...${common} title="Latency" format=${duration} lines=${[quantile("p50", "series1"), quantile("p95", "series2"), quantile("p99", "series9")]} /></div>`;

@@ -96,7 +96,8 @@ export function ServiceMap({ graph, services, live, detailed }) {
     .sort((a, b) => a.caller.localeCompare(b.caller) || a.callee.localeCompare(b.callee));
   const nodes = new Map(graph.nodes.map((/** @type {any} */ node) => [node.name, node]));
   const connected = [...new Set(edges.flatMap((edge) => [edge.caller, edge.callee]))].sort();
-  const statsOf = new Map(services.map((row) => [row.service, row]));
+  // The map names a program with its host, so a row from packets would be a second box for it.
+  const statsOf = new Map(services.filter((row) => row.measuredBy !== "packets").map((row) => [row.service, row]));
   const inCalls = new Set(all.flatMap((edge) => [edge.caller, edge.callee]));
   const urgency = (/** @type {string} */ name) => (nodes.get(name)?.state === "down" ? 2 : Number(statsOf.get(name)?.errors / statsOf.get(name)?.count >= FAILING_RATIO));
   const others = [...new Set([...nodes.keys(), ...(detailed ? [] : statsOf.keys())])].filter((name) => !connected.includes(name) && (!inCalls.has(name) || urgency(name) > 0))

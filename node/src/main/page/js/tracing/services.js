@@ -13,7 +13,7 @@ import { Changes, marksOf, useChanges } from "../changes.js";
 import { Objectives } from "./objectives.js";
 import { SeriesCharts } from "./service-charts.js";
 import { ServiceMap } from "./service-map.js";
-import { Choice, ErrorRate, GettingStarted, Outcome, Service, TraceLink, rate, unavailable as dataUnavailable, whole } from "./shared.js";
+import { Choice, ErrorRate, GettingStarted, Outcome, Service, TraceLink, accuracyMark, rate, sourceOf, unavailable as dataUnavailable, whole } from "./shared.js";
 
 /** @typedef {import("../views.js").Query} Query */
 
@@ -50,9 +50,10 @@ export function Services({ query }) {
     ...unavailable.filter((node) => !measured.some((row) => row.service === node.name)).map((node) => ({ service: node.name, nodes: node.downNodes })),
     ...[...measured].sort((a, b) => b.errors / b.count - a.errors / a.count || b.count - a.count),
   ];
-  const name = (/** @type {any} */ { service }) => html`<${Service} name=${service} query=${filtersOf(query)} />
+  const name = (/** @type {any} */ { service, ...row }) => html`<${Service} name=${service} query=${filtersOf(query)} />
     ${unavailable.filter((node) => node.name === service).map((node) => html`<${Availability} node=${node} />`)}
-    ${range.live && html`<${Involvement} name=${service} />`}`;
+    ${range.live && html`<${Involvement} name=${service} />`}
+    ${row.measuredBy && html`<div class="soft small">${sourceOf(row)}</div>`}`;
   return html`<${Heading} title="Services"><${Filters} values=${stats.data?.filterValues} query=${query} /><//>
     <${Outcome} of=${graph.failure ? graph : stats} />
     ${stats.data && graph.data && html`<${ServiceMap} graph=${graph.data} services=${measured} live=${range.live} />`}
@@ -68,11 +69,14 @@ export function ServicePage({ args: [service], query }) {
   const changes = useChanges({ service }, range);
   const total = stats.data?.services[0], before = stats.earlier?.services[0];
   const node = graph.data?.nodes.find((/** @type {any} */ one) => one.name === service);
+  const fromPackets = total?.measuredBy === "packets";
   const outside = node && node.type !== "service";
+  const note = fromPackets ? sourceOf(total) : outside && `${node.type}, known from its callers' spans`;
   const figure = (/** @type {any} */ label, /** @type {(row: any) => string} */ text) => [label, text(total), before && "was " + text(before)];
-  const operation = (/** @type {any} */ row) => html`<a href=${row.slowestTraceId ? href("explore", [], { service, operation: row.operation }) : href("logs", [], {})}>${row.operation || "(unnamed)"}</a>`;
-  return html`<${Heading} title=${service} note=${outside && `${node.type}, known from its callers' spans`}><${Filters} values=${stats.data?.filterValues} query=${query} />
-      ${!outside && Object.entries({ explore: "Traces", logs: "Logs", metrics: "Metrics" }).map(([view, label]) => html`<a class="button" href=${href(view, [], { service })}>${label}</a>`)}<//>
+  const operation = (/** @type {any} */ row) => (fromPackets ? row.operation
+    : html`<a href=${row.slowestTraceId ? href("explore", [], { service, operation: row.operation }) : href("logs", [], {})}>${row.operation || "(unnamed)"}</a>`);
+  return html`<${Heading} title=${service} note=${note}><${Filters} values=${stats.data?.filterValues} query=${query} />
+      ${!outside && !fromPackets && Object.entries({ explore: "Traces", logs: "Logs", metrics: "Metrics" }).map(([view, label]) => html`<a class="button" href=${href(view, [], { service })}>${label}</a>`)}<//>
     ${node?.downNodes.length > 0 && html`<p class=${"card banner is-" + (node.state === "down" ? "bad" : "warn")}><${Availability} node=${node} />${" "}
       No answer from <${Hosts} names=${node.downNodes} />${node.lastSeen && `, where it was last seen around ${clock(node.lastSeen)}`}.</p>`}
     ${incidentsOf(service).slice(0, INCIDENTS_MAX).map((entry) => html`<${IncidentRow} key=${entry.incident.id} entry=${entry} />`)}
@@ -80,7 +84,7 @@ export function ServicePage({ args: [service], query }) {
     <${Outcome} of=${graph.failure ? graph : stats} />
     ${stats.data && graph.data && !total && !outside && (dataUnavailable(stats.data.coverage, node?.downNodes)
       ?? html`<${Empty} title="This service reported no requests in this time range">Choose a longer time range at the top.<//>`)}
-    ${total && html`<${Figures} list=${[figure("Requests", (row) => whole(row.count)), figure("Rate", (row) => rate(row.perSecond)), figure("Errors", (row) => percent(row.errors / row.count)),
+    ${total && html`<${Figures} list=${[figure("Requests", (row) => accuracyMark(row) + whole(row.count)), figure("Rate", (row) => accuracyMark(row) + rate(row.perSecond)), figure("Errors", (row) => percent(row.errors / row.count)),
         ...["p50", "p95", "p99"].map((name) => figure(html`<${Term} name=${name} />`, (row) => duration(row.untimed ? undefined : row[name + "Seconds"])))]} />
       <${Card}><${SeriesCharts} result=${stats} range=${range} marks=${marksOf(changes)} /><//><${Changes} changes=${changes} />
       <${StatsTable} heading="Operation" rows=${stats.data.operations} earlier=${stats.earlier?.operations} name=${operation} />`}
@@ -97,7 +101,7 @@ function StatsTable({ heading, rows, earlier = [], name }) {
   const keyOf = (/** @type {any} */ row) => row.service + "\n" + row.operation;
   const before = new Map(earlier.map((row) => [keyOf(row), row]));
   /** @type {((row: any) => any)[]} */
-  const figures = [(row) => rate(row.perSecond), (row) => html`<${ErrorRate} row=${row} />`, ...["p50", "p95", "p99"].map((field) => (/** @type {any} */ row) => duration(row.untimed ? undefined : row[field + "Seconds"])),
+  const figures = [(row) => accuracyMark(row) + rate(row.perSecond), (row) => html`<${ErrorRate} row=${row} />`, ...["p50", "p95", "p99"].map((field) => (/** @type {any} */ row) => duration(row.untimed ? undefined : row[field + "Seconds"])),
     (row) => (row.slowestTraceId ? html`<${TraceLink} id=${row.slowestTraceId}>${duration(row.maxSeconds)}<//>` : duration(row.untimed ? undefined : row.maxSeconds))];
   const cell = (/** @type {any} */ row, /** @type {(row: any) => any} */ text) => (row.count === undefined ? "–"
     : html`${text(row)}${before.has(keyOf(row)) && html`<div class="soft small">was ${text(before.get(keyOf(row)))}</div>`}`);

@@ -139,6 +139,15 @@ export function GettingStarted({ signal }) {
     Applications send traces, logs and metrics with OpenTelemetry to the daemon on their own host.<//>`;
 }
 
+/** @type {Record<string, string>} */
+const ACCURACY_MARKS = { estimated: "~", incomplete: "≥" };
+
+/** Goes before a count from packets that is not exact. @param {{accuracy?: string}} row */
+export const accuracyMark = ({ accuracy = "" }) => ACCURACY_MARKS[accuracy] ?? "";
+
+/** Says how a service was measured, in a mesh that measures calls. @param {{measuredBy?: string, accuracy?: string, outside?: boolean}} row */
+export const sourceOf = (row) => [row.outside && "outside the mesh", row.measuredBy === "log" ? "from its log" : "from " + row.measuredBy, accuracyMark(row) && row.accuracy].filter(Boolean).join(", ");
+
 /** The share of failures, linked to an example. @param {{row: {errors: any, count?: any, calls?: any, errorTraceId?: string}}} properties */
 export function ErrorRate({ row }) {
   const ratio = row.errors / (row.count ?? row.calls) || 0;

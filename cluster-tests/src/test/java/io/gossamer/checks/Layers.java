@@ -35,7 +35,7 @@ final class Layers {
             tracing: text config core network notify mirror history topology telemetry traceql inventory services
             logs: text config core control mirror history topology promql telemetry traceql inventory services
             workloads: text config core control aggregate detect alerting mirror history topology telemetry inventory
-            calls: text config core control topology inventory
+            calls: text config core control mirror topology promql inventory
             diagnosis: text config core control aggregate detect notify alerting mirror history topology promql telemetry inventory services
             daemon: text config core control aggregate network notify alerting mirror history promql telemetry traceql inventory services \
                 host metrics tracing logs workloads calls diagnosis

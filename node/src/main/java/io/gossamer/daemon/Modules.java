@@ -3,6 +3,7 @@ package io.gossamer.daemon;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.alerting.analysis.AnalysisModule;
 import io.gossamer.calls.CallsModule;
+import io.gossamer.calls.query.CallQueryModule;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.config.PluginsConfig;
 import io.gossamer.control.security.NodeSecurity;
@@ -205,6 +206,8 @@ final class Modules implements AutoCloseable {
         telemetry.hostLogs().subscribe(hostWatch.journal()::add);
         telemetry.deletedLogs().subscribe(hostWatch.journal()::forget);
         traceQuery.showPrograms(hostWatch.directory());
+        CallQueryModule callQuery = add(new CallQueryModule(context, membership, callWindows, hostWatch.directory(), metrics.stored(), metrics::recordOwnMetrics, telemetry::masker));
+        traceQuery.addServicesFrom(callQuery::services);
         KubernetesModule kubernetes = add(new KubernetesModule(
                 context,
                 membership,

@@ -164,6 +164,11 @@ public final class MetricsModule implements NodeModule, ScrapeRegistry {
         requests.forEach(topic -> topic.subscribe(any -> self.start()));
     }
 
+    /** Records this node's own metrics from now on, unless it already does. Does not block. */
+    public void recordOwnMetrics() {
+        self.start();
+    }
+
     /** Says how the entries under a {@code DiscoveryType}'s key are opened. Must be called before {@link #start}. */
     @Override
     public void addDiscovery(ConfigKey<?> key, Discovery.Factory factory) {

@@ -13,6 +13,7 @@ import io.gossamer.model.NodeId;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.Unreached;
 import io.grpc.MethodDescriptor;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** A question that each node answers about its own host. Releases without host monitoring are not asked. Thread-safe; never blocks. */
@@ -34,6 +36,10 @@ public final class HostQuery<Q extends Message, A extends Message> {
 
     /** The replies in no particular order, the nodes that gave none, and those whose release is too old to ask. */
     public record Replies<A>(List<A> replies, List<Unreached> unreached, List<NodeRef> older) {}
+
+    private interface Gathering<A> {
+        CompletableFuture<List<Unreached>> start(List<NodeRef> peers, BiConsumer<List<NodeRef>, A> onReply);
+    }
 
     /** @param local answers for this node */
     public HostQuery(
@@ -56,14 +62,27 @@ public final class HostQuery<Q extends Message, A extends Message> {
 
     /** Asks this node and all others. */
     public CompletableFuture<Replies<A>> askAll(Q request) {
+        return ask(everyNode(), request);
+    }
+
+    /** The same for a question that may take longer than {@code api.fanout_timeout}. */
+    public CompletableFuture<Replies<A>> askAll(Q request, Duration timeout) {
+        return ask(everyNode(), request, (peers, onReply) -> relayed.gather(peers, request, timeout, onReply));
+    }
+
+    private List<NodeRef> everyNode() {
         MemberDirectory members = membership.directory();
         List<NodeRef> nodes = new ArrayList<>(members.others());
         nodes.add(members.ref(members.self()));
-        return ask(nodes, request);
+        return nodes;
     }
 
     /** Asks these nodes. One that is known to be down is reported as unreached at once. */
     public CompletableFuture<Replies<A>> ask(List<NodeRef> nodes, Q request) {
+        return ask(nodes, request, (peers, onReply) -> relayed.gather(peers, request, onReply));
+    }
+
+    private CompletableFuture<Replies<A>> ask(List<NodeRef> nodes, Q request, Gathering<A> gathering) {
         MemberDirectory members = membership.directory();
         MembershipView view = members.view();
         Queue<A> replies = new ConcurrentLinkedQueue<>();
@@ -89,7 +108,7 @@ public final class HostQuery<Q extends Message, A extends Message> {
                         .build());
             }
         }
-        return relayed.gather(peers, request, (from, reply) -> replies.add(reply))
+        return gathering.start(peers, (from, reply) -> replies.add(reply))
                 .thenCombine(own, (silent, done) -> unreached.addAll(silent))
                 .thenCompose(done -> CompletableFuture.allOf(List.copyOf(unreached).stream()
                         .map(missing -> copies.ask(missing.getNode().getId(), request)

@@ -75,6 +75,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -237,6 +238,11 @@ public final class TelemetryModule implements NodeModule {
     /** Whether telemetry is being refused or held up for lack of time or memory. */
     public boolean isShedding() {
         return gate.queue().isBehind();
+    }
+
+    /** Masks secrets in a text that does not pass through ingest, by the present rules. The result is for one thread. */
+    public UnaryOperator<String> masker() {
+        return config().redaction().masker();
     }
 
     /** Whether this node accepts telemetry. */

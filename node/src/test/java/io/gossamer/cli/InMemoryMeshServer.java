@@ -1,6 +1,7 @@
 package io.gossamer.cli;
 
 import com.google.protobuf.Message;
+import io.gossamer.proto.CallQueryGrpc;
 import io.gossamer.proto.HostWatchGrpc;
 import io.gossamer.proto.InstrumentsGrpc;
 import io.gossamer.proto.JobWatchGrpc;
@@ -39,6 +40,7 @@ final class InMemoryMeshServer implements AutoCloseable {
                     .addService(service(WorkloadWatchGrpc.getServiceDescriptor()))
                     .addService(service(HostWatchGrpc.getServiceDescriptor()))
                     .addService(service(TraceQueryGrpc.getServiceDescriptor()))
+                    .addService(service(CallQueryGrpc.getServiceDescriptor()))
                     .maxInboundMessageSize(1 << 20)
                     .build()
                     .start();

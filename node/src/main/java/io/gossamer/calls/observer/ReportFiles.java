@@ -22,7 +22,7 @@ public record ReportFiles(Path directory) {
     private static final int KEPT = 8;
     private static final int BYTES_MAX = 16 << 20;
 
-    void write(CallReport report) throws IOException {
+    public void write(CallReport report) throws IOException {
         Path partial = directory.resolve("report.partial");
         Files.write(partial, report.toByteArray());
         Files.move(partial, file(report.getSequence()), StandardCopyOption.ATOMIC_MOVE);

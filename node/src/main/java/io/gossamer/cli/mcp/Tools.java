@@ -13,6 +13,7 @@ import io.gossamer.cli.history.ChangesCommand;
 import io.gossamer.cli.history.HostCommand;
 import io.gossamer.cli.read.LinksVerb;
 import io.gossamer.cli.read.MembersVerb;
+import io.gossamer.cli.traces.CallsCommand;
 import io.gossamer.cli.traces.LogsCommand;
 import io.gossamer.cli.traces.PromQlCommand;
 import io.gossamer.cli.traces.ServicesCommand;
@@ -101,6 +102,20 @@ final class Tools {
                                     ServiceDependency.class,
                                     ServiceDependency::getErrors)),
                     "Give a service or an environment."),
+            new Tool(
+                    "calls",
+                    CallsCommand::new,
+                    "Shows the calls between programs as their packets show them: rate, failures, latency, calls that wait now"
+                            + " and the commonest error. Use it for databases, brokers and outside servers, and for programs"
+                            + " that send no spans.",
+                    List.of(
+                            parameter("program", "Only calls from or to this program."),
+                            flag("hosts", "Keep the hosts of a program apart."),
+                            since("5m"),
+                            UNTIL,
+                            limit(50)),
+                    List.of(ItemList.first("pairs", "failing and busy ones")),
+                    "Give a program."),
             new Tool(
                     "traces",
                     TracesCommand::new,

@@ -91,6 +91,11 @@ public final class Csv {
         return out.toString();
     }
 
+    public Csv without(String... names) {
+        columns.removeAll(List.of(names));
+        return this;
+    }
+
     /** Makes a column the last one. */
     public Csv moveToEnd(String column) {
         columns.remove(column);

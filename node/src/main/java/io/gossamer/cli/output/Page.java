@@ -3,6 +3,7 @@ package io.gossamer.cli.output;
 import io.gossamer.text.Escape;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -71,6 +72,13 @@ public final class Page {
 
     public Page line(Style.Tone tone, String line) {
         return line(paint(tone, line));
+    }
+
+    /** Adds a text that a terminal breaks between words, with each line indented. */
+    public Page paragraph(String indent, String words) {
+        List<String> lines = wraps ? WordWrap.lines(Escape.line(words), columns() - indent.length()) : List.of(words);
+        lines.forEach(each -> line(indent + each));
+        return this;
     }
 
     public Page blank() {

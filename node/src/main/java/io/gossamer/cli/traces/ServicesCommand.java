@@ -172,9 +172,11 @@ public final class ServicesCommand extends QueryCommand<Message> {
 
     @Override
     protected Csv csv(Message reply) {
-        return reply instanceof ServiceStatsReply stats
-                ? Csv.of(RequestStats.getDescriptor(), rows(stats))
-                : Csv.of(reply);
+        if (!(reply instanceof ServiceStatsReply stats)) {
+            return Csv.of(reply);
+        }
+        Csv csv = Csv.of(RequestStats.getDescriptor(), rows(stats));
+        return rows(stats).stream().anyMatch(RequestStats::hasMeasuredBy) ? csv : csv.without("measuredBy", "outside", "accuracy");
     }
 
     @Override
@@ -189,6 +191,7 @@ public final class ServicesCommand extends QueryCommand<Message> {
                         "No matching requests in this time range. Check the names, or use --since to look further back."),
                 "");
         if (reply instanceof ServiceStatsReply stats) {
+            CallsCommand.explainMarks(rows(stats).stream().map(RequestStats::getAccuracy), page);
             stats.getUnavailableList().forEach(node -> page.line(Tone.BAD, Escape.line(describe(node))));
             suggest(table, stats.getFilterValues(), page);
         } else if (reply instanceof ServiceDependenciesReply map) {
@@ -229,18 +232,19 @@ public final class ServicesCommand extends QueryCommand<Message> {
         Table table = new Table()
                 .left(service.isEmpty() ? "SERVICE" : "OPERATION")
                 .right("COUNT", "PER MIN", "ERRORS", "P50", "P95", "P99", "MAX")
-                .left("HOSTS");
+                .left("SOURCE", "HOSTS");
         for (RequestStats row : rows(reply)) {
             table.row(
                     Cell.of(service.isEmpty() ? row.getService() : Escape.truncate(row.getOperation(), 60)),
-                    number(row.getCount()),
-                    Cell.of(String.format(Locale.ROOT, "%.1f", 60 * row.getPerSecond())),
+                    Cell.of(CallsCommand.mark(row.getAccuracy()) + row.getCount()),
+                    Cell.of(CallsCommand.mark(row.getAccuracy()) + String.format(Locale.ROOT, "%.1f", 60 * row.getPerSecond())),
                     errorRate(row.getErrors(), row.getCount()),
                     row.getUntimed() ? Cell.unknown() : delay(row.getP50Seconds()),
                     row.getUntimed() ? Cell.unknown() : delay(row.getP95Seconds()),
                     row.getUntimed() ? Cell.unknown() : delay(row.getP99Seconds()),
                     row.getUntimed() ? Cell.unknown() : delay(row.getMaxSeconds()),
-                    Cell.of(
+                    Cell.of(row.getMeasuredBy()),
+                    row.getOutside() ? Cell.faint("outside") : Cell.of(
                             row.getNodesCount() > 4
                                     ? row.getNodesCount() + " hosts"
                                     : String.join(" ", row.getNodesList())));

@@ -82,11 +82,14 @@ final class LogCoverage {
                 logs.add("journal");
             }
             program.addAllLogs(logs.stream().limit(LISTED_MAX).toList());
+            if (channels.values().stream().anyMatch(each -> each.requests)) {
+                program.setLogsRequests(true);
+            }
             if (!program.getState().equals("running")
                     && !program.getWatch().equals("ignored")
                     && !program.getCommand().isEmpty()
                     && !program.getName().equals("gossamer")
-                    && (discover || channels.values().stream().anyMatch(each -> each.requests))) {
+                    && (discover || program.getLogsRequests())) {
                 List<BlindSpot> spots =
                         ofFiles(program.getName(), !program.getService().isEmpty());
                 program.addAllBlindSpots(

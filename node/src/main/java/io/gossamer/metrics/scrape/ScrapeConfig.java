@@ -18,7 +18,7 @@ public record ScrapeConfig(List<ScrapeJob> jobs, Duration ownInterval, Map<Strin
             "metrics.own_interval",
             Quantity.duration("0s", "2m"),
             "15s",
-            "How often this node records its own /metrics for PromQL, from its first span, sample or query on; 0s for never.");
+            "How often this node records its own /metrics for PromQL, from its first span, call, sample or query on; 0s for never.");
     private static final ConfigKey<ConfigValues> GLOBAL = ConfigKey.optional(
                     "metrics.global",
                     ScrapeJob.GLOBAL,

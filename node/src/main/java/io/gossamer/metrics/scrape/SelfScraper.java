@@ -36,9 +36,10 @@ import org.jspecify.annotations.Nullable;
 public final class SelfScraper implements AutoCloseable {
     private static final String JOB = "gossamer";
 
-    /** Counters that appear with their first span. */
-    private static final List<String> FROM_SPANS =
-            List.of("traces_", "gossamer_service_requests_", "gossamer_service_errors_", "gossamer_service_duration_");
+    /** Counters that appear with their first span or call. */
+    private static final List<String> STARTED_AT_ZERO =
+            List.of("traces_", "gossamer_service_requests_", "gossamer_service_errors_", "gossamer_service_duration_",
+            "gossamer_calls_total", "gossamer_calls_failed_", "gossamer_calls_observed_", "gossamer_call_duration_", "gossamer_call_connections_opened_");
 
     private final NodeContext context;
     private final Supplier<MembershipView> members;
@@ -170,7 +171,7 @@ public final class SelfScraper implements AutoCloseable {
         public void add(Labels labels, long timeMillis, double value) throws StorageException {
             if (Samples.isStale(value)) {
                 counters.remove(labels);
-            } else if (FROM_SPANS.stream().anyMatch(labels.metricName()::startsWith) && counters.add(labels)) {
+            } else if (STARTED_AT_ZERO.stream().anyMatch(labels.metricName()::startsWith) && counters.add(labels)) {
                 next.add(labels, Math.min(previousMillis + 1, timeMillis - 1), 0);
             }
             if (!skipped.test(labels)) {

@@ -1,6 +1,7 @@
 package io.gossamer.telemetry.clean;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * What must not reach the disk.
@@ -11,4 +12,9 @@ import java.util.List;
  */
 public record RedactionRules(boolean credentials, List<String> masked, List<String> dropped, List<String> patterns) {
     public static final RedactionRules DEFAULT = new RedactionRules(true, List.of(), List.of(), List.of());
+
+    /** Masks credentials and the configured patterns in free text. The result is for one thread. */
+    public UnaryOperator<String> masker() {
+        return new Redactor(this)::redact;
+    }
 }

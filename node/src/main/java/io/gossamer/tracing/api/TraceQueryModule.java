@@ -18,6 +18,7 @@ import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Member;
 import io.gossamer.network.bandwidth.InstrumentModule;
 import io.gossamer.proto.ServiceDependenciesReply;
+import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.TraceLinksGrpc;
@@ -48,6 +49,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Answers queries about traces and application metrics. Its threads start with the first query and end when idle. */
 public final class TraceQueryModule implements NodeModule {
@@ -56,6 +58,7 @@ public final class TraceQueryModule implements NodeModule {
     private final TelemetryModule telemetry;
     private final InstrumentModule instruments;
     private volatile Optional<ProgramDirectory> programs = Optional.empty();
+    private volatile Function<ServiceStatsRequest, UnaryOperator<ServiceStatsReply>> moreServices = request -> UnaryOperator.identity();
     private final LocalShard shard;
     private final CopyShards copies;
     private final TraceQueries queries;
@@ -123,6 +126,16 @@ public final class TraceQueryModule implements NodeModule {
         programs = Optional.of(directory);
     }
 
+    /** Lets the list of services show servers without spans or logs. The function starts a query, and returns what waits for it and adds its rows. */
+    public void addServicesFrom(Function<ServiceStatsRequest, UnaryOperator<ServiceStatsReply>> source) {
+        moreServices = source;
+    }
+
+    private ServiceStatsReply services(ServiceStatsRequest request) {
+        UnaryOperator<ServiceStatsReply> more = moreServices.apply(request);
+        return more.apply(queries.serviceStats(request));
+    }
+
     /** Sockets describe the present and have no resource attributes, so past ranges and filtered maps show spans alone. */
     private ServiceDependenciesReply dependencies(ServiceStatsRequest request) {
         long now = context.clock().wallMillis();
@@ -148,7 +161,7 @@ public final class TraceQueryModule implements NodeModule {
         routes.add("trace", TraceQueryGrpc.getGetTraceMethod(), queries::getTrace);
         routes.addSpanScan("traces", TraceQueryGrpc.getSearchTracesMethod(), queries::searchTraces);
         routes.add("service-names", TraceQueryGrpc.getServiceNamesMethod(), queries::serviceNames);
-        routes.add("services", TraceQueryGrpc.getServiceStatsMethod(), queries::serviceStats);
+        routes.add("services", TraceQueryGrpc.getServiceStatsMethod(), this::services);
         routes.add("dependencies", TraceQueryGrpc.getServiceDependenciesMethod(), this::dependencies);
         routes.add("link-impact", TraceQueryGrpc.getLinkImpactMethod(), queries::linkImpact);
         routes.add(

@@ -1,0 +1,143 @@
+package io.gossamer.calls.query;
+
+import io.gossamer.core.events.Topic;
+import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.module.NodeContext;
+import io.gossamer.core.module.NodeModule;
+import io.gossamer.core.module.Registry;
+import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.core.time.TimeRange;
+import io.gossamer.inventory.ProgramDirectory;
+import io.gossamer.mirror.HostQuery;
+import io.gossamer.promql.model.SeriesSource;
+import io.gossamer.proto.CallQueryGrpc;
+import io.gossamer.proto.CallWindow;
+import io.gossamer.proto.CallsReply;
+import io.gossamer.proto.CallsRequest;
+import io.gossamer.proto.HostPrograms;
+import io.gossamer.proto.LocalCallsReply;
+import io.gossamer.proto.LocalCallsRequest;
+import io.gossamer.proto.ServiceStatsReply;
+import io.gossamer.proto.ServiceStatsRequest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Exports the measured calls as series, and answers queries about them. Its threads start with the first query and end when idle. */
+public final class CallQueryModule implements NodeModule {
+    private static final Duration DEFAULT_RANGE = Duration.ofMinutes(5);
+    private static final Duration PROGRAMS_TIMEOUT = Duration.ofSeconds(3);
+    private static final int READERS_MAX = 2;
+
+    private final NodeContext context;
+    private final ProgramDirectory programs;
+    private final NodeCalls calls;
+    private final WorkerPool readers;
+    private final HostQuery<LocalCallsRequest, LocalCallsReply> query;
+
+    /**
+     * @param stored this node's series
+     * @param startRecording makes this node record what it exports; it is repeated, and must not block
+     * @param masker gives what removes secrets from a text, by the rules for logs
+     */
+    public CallQueryModule(
+            NodeContext context,
+            MembershipModule membership,
+            Topic<CallWindow> windows,
+            ProgramDirectory programs,
+            SeriesSource stored,
+            Runnable startRecording,
+            Supplier<UnaryOperator<String>> masker) {
+        this.context = context;
+        this.programs = programs;
+        calls = new NodeCalls(context.config().node().name(), context.clock(), stored);
+        readers = new WorkerPool(Niceness.threads("gossamer-call-query"), READERS_MAX, context.apiTally());
+        query = new HostQuery<>(
+                membership, CallQueryGrpc.getLocalCallsMethod(), request -> readers.submit(() -> calls.answer(request, masker.get())));
+        windows.subscribe(window -> {
+            if (calls.add(window)) {
+                startRecording.run();
+            }
+        });
+    }
+
+    @Override
+    public void register(Registry registry) {
+        query.register(registry.rpcs());
+        registry.rpcs().async(CallQueryGrpc.getCallsMethod(), Permission.READ, (request, caller) -> list(request));
+        registry.metrics().meters().getPrometheusRegistry().register(calls);
+        registry.limits()
+                .watch(
+                        CallLimits.PAIRS_MAX + " pairs of programs, or " + CallLimits.OUTSIDE_PAIRS_MAX + " with outside servers,",
+                        "calls counted as " + CallPair.OTHER.callee(),
+                        "exclude the ports of the least important servers from the observer",
+                        calls::unnamed);
+    }
+
+    private CompletableFuture<CallsReply> list(CallsRequest request) {
+        if (Integer.toUnsignedLong(request.getLimit()) > CallLimits.LISTED_MAX) {
+            throw CallFailure.invalid("limit is at most " + CallLimits.LISTED_MAX, "name a program to see fewer pairs");
+        }
+        TimeRange range = TimeRange.of(request.getSince(), request.getUntil(), (double) DEFAULT_RANGE.toSeconds(), context.clock().wallMillis());
+        return ask(over(range).setProgram(request.getProgram()).build())
+                .thenCompose(replies -> readers.submit(() -> CallList.of(request, replies)));
+    }
+
+    /** Starts to ask for the servers that only packets show. The result waits for them, and adds them to the reply about spans and logs. */
+    public UnaryOperator<ServiceStatsReply> services(ServiceStatsRequest request) {
+        if (!(request.getEnvironment() + request.getNamespace() + request.getVersion() + request.getZone()).isEmpty()) {
+            return UnaryOperator.identity(); // packets name no deployment
+        }
+        TimeRange range = TimeRange.of(request.getStart(), request.getEnd(), request.getLookbackSeconds(), context.clock().wallMillis());
+        String service = request.getService();
+        long stepMillis = service.isEmpty() ? 0 : stepOf(range).toMillis();
+        CompletableFuture<ServerRows> asked = ask(over(range).setCalleesOnly(true).setProgram(service).setStepMillis(stepMillis).build())
+                .thenApply(ServerRows::new);
+        return reply -> {
+            ServerRows servers = asked.join();
+            return servers.isEmpty() ? reply : service.isEmpty() ? addToList(servers, reply) : servers.addToService(reply, service, stepMillis);
+        };
+    }
+
+    private ServiceStatsReply addToList(ServerRows servers, ServiceStatsReply reply) {
+        Optional<List<HostPrograms>> hosts = reply.getServicesCount() == 0
+                ? Optional.of(List.of())
+                : programs.map()
+                        .thenApply(map -> Optional.of(map.hosts()))
+                        .orTimeout(PROGRAMS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                        .exceptionally(failure -> Optional.empty())
+                        .join();
+        ServiceStatsReply.Builder listed = servers.addToList(reply, hosts.orElse(List.of()));
+        if (hosts.isEmpty()) {
+            listed.getCoverageBuilder().addWarnings("The programs could not be listed in time, so a server may appear under two names.");
+        }
+        return listed.build();
+    }
+
+    private static Duration stepOf(TimeRange range) {
+        long minutes = range.lengthMillis() / 60_000;
+        return Duration.ofMinutes(minutes <= 91 ? 1 : minutes <= 12 * 60 + 1 ? 10 : minutes <= 31 * 24 * 60 ? 60 : 24 * 60);
+    }
+
+    private static LocalCallsRequest.Builder over(TimeRange range) {
+        return LocalCallsRequest.newBuilder().setFromMillis(range.startMillis()).setToMillis(range.endMillis());
+    }
+
+    private CompletableFuture<HostQuery.Replies<LocalCallsReply>> ask(LocalCallsRequest request) {
+        return request.getFromMillis() >= context.clock().wallMillis() - CallLimits.KEPT_MILLIS
+                ? query.askAll(request)
+                : query.askAll(request, CallLimits.READ_TIMEOUT.plusSeconds(2));
+    }
+
+    @Override
+    public void close() {
+        readers.close(Duration.ZERO);
+    }
+}

@@ -1,0 +1,33 @@
+package io.gossamer.calls.query;
+
+import io.gossamer.proto.LocalCallsReply;
+import io.gossamer.proto.LocalCallsReply.Accuracy;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The calls of several nodes, added up as one row of a reply. Not thread-safe. */
+final class MeshSum {
+    final CallSum sum = new CallSum();
+    final Set<String> callerNodes = new TreeSet<>();
+    final Set<String> calleeNodes = new TreeSet<>();
+    Accuracy accuracy = Accuracy.EXACT;
+    double perSecond;
+
+    /** Whether a node knows its present connections and waits. */
+    boolean current;
+
+    /** @param seconds for which that node has measured, so that the time before and after does not lower the rate */
+    void add(LocalCallsReply node, LocalCallsReply.Step step, LocalCallsReply.Pair pair, double seconds) {
+        long before = sum.calls();
+        sum.add(pair.getSums());
+        perSecond += (sum.calls() - before) / Math.max(1, seconds);
+        accuracy = Accuracies.worse(accuracy, step.getAccuracy());
+        current |= node.getPresent() && node.getObserving();
+        if (!pair.getCallerNode().isEmpty()) {
+            callerNodes.add(pair.getCallerNode());
+        }
+        if (!pair.getCalleeNode().isEmpty()) {
+            calleeNodes.add(pair.getCalleeNode());
+        }
+    }
+}
