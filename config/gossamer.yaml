@@ -395,7 +395,7 @@ metrics:
   # query_samples_max: 4000000          # a whole number from 1000 to 1000000000
   # Stores that get every sample too, in the form of Prometheus' remote_write.
   # remote_write: []                    # a list, each a mapping of {name, url, remote_timeout, headers, send_native_histograms, write_relabel_configs, basic_auth, authorization, bearer_token, bearer_token_file, tls_config, proxy_url, no_proxy, proxy_from_environment}
-  # How often this node records its own /metrics for PromQL, from its first span, sample or query on; 0s for never.
+  # How often this node records its own /metrics for PromQL, from its first span, call, sample or query on; 0s for never.
   # own_interval: 15s                   # a duration from 0s to 2m
   # Defaults of the scrape jobs, as in Prometheus' global section.
   # global:                             # a mapping of {scrape_interval, scrape_timeout, sample_limit, evaluation_interval, external_labels}

@@ -206,7 +206,14 @@ final class Modules implements AutoCloseable {
         telemetry.hostLogs().subscribe(hostWatch.journal()::add);
         telemetry.deletedLogs().subscribe(hostWatch.journal()::forget);
         traceQuery.showPrograms(hostWatch.directory());
-        CallQueryModule callQuery = add(new CallQueryModule(context, membership, callWindows, hostWatch.directory(), metrics.stored(), metrics::recordOwnMetrics, telemetry::masker));
+        CallQueryModule callQuery = add(new CallQueryModule(
+                context,
+                membership,
+                callWindows,
+                hostWatch.directory(),
+                metrics.stored(),
+                metrics::recordOwnMetrics,
+                telemetry::masker));
         traceQuery.addServicesFrom(callQuery::services);
         KubernetesModule kubernetes = add(new KubernetesModule(
                 context,

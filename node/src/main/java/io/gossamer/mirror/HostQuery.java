@@ -108,7 +108,8 @@ public final class HostQuery<Q extends Message, A extends Message> {
                         .build());
             }
         }
-        return gathering.start(peers, (from, reply) -> replies.add(reply))
+        return gathering
+                .start(peers, (from, reply) -> replies.add(reply))
                 .thenCombine(own, (silent, done) -> unreached.addAll(silent))
                 .thenCompose(done -> CompletableFuture.allOf(List.copyOf(unreached).stream()
                         .map(missing -> copies.ask(missing.getNode().getId(), request)

@@ -10,7 +10,9 @@ final class Accuracies {
     private Accuracies() {}
 
     static Accuracy of(CallWindow window) {
-        return window.getIncomplete() ? Accuracy.INCOMPLETE : window.getWatchedShare() < 1 ? Accuracy.ESTIMATED : Accuracy.EXACT;
+        return window.getIncomplete()
+                ? Accuracy.INCOMPLETE
+                : window.getWatchedShare() < 1 ? Accuracy.ESTIMATED : Accuracy.EXACT;
     }
 
     static Accuracy of(String label) {

@@ -9,8 +9,10 @@ import java.util.function.Predicate;
 
 /** Says which nodes' calls a reply lacks, and how its figures are limited. */
 final class CallCoverage {
-    static final String COARSE = "Some of the range was read from the series, so its latencies are rough and its errors have no text.";
-    static final String OVERFLOW = "There are too many pairs of programs; some are counted as " + CallPair.OTHER.callee() + ".";
+    static final String COARSE =
+            "Some of the range was read from the series, so its latencies are rough and its errors have no text.";
+    static final String OVERFLOW =
+            "There are too many pairs of programs; some are counted as " + CallPair.OTHER.callee() + ".";
 
     static final String STOPPED = "The observer of calls has stopped on %s. Run `gossamer status` there.";
 
@@ -26,12 +28,22 @@ final class CallCoverage {
     static QueryCoverage.Builder of(HostQuery.Replies<LocalCallsReply> replies) {
         List<LocalCallsReply> nodes = replies.replies();
         QueryCoverage.Builder coverage = QueryCoverage.newBuilder()
-                .setAsked(nodes.size() + replies.unreached().size() + replies.older().size());
-        replies.unreached().forEach(each -> coverage.addMissingBuilder().setNode(each.getNode().getName()).setReason(each.getReason()));
-        replies.older().forEach(each -> coverage.addMissingBuilder().setNode(each.getName()).setReason(CallFailure.OLDER_VERSION));
-        warn(coverage, names(nodes, node -> node.getStepsCount() == 0 && !node.getObserving()),
+                .setAsked(nodes.size()
+                        + replies.unreached().size()
+                        + replies.older().size());
+        replies.unreached().forEach(each -> coverage.addMissingBuilder()
+                .setNode(each.getNode().getName())
+                .setReason(each.getReason()));
+        replies.older()
+                .forEach(each ->
+                        coverage.addMissingBuilder().setNode(each.getName()).setReason(CallFailure.OLDER_VERSION));
+        warn(
+                coverage,
+                names(nodes, node -> node.getStepsCount() == 0 && !node.getObserving()),
                 "Calls are not measured on %s. Run `sudo gossamer init --add-calls` there.");
-        warn(coverage, names(nodes, node -> node.getStepsCount() == 0 && node.getObserving()),
+        warn(
+                coverage,
+                names(nodes, node -> node.getStepsCount() == 0 && node.getObserving()),
                 "Calls were not measured on %s in this time range.");
         warn(coverage, stopped(nodes), STOPPED);
         if (nodes.stream().anyMatch(LocalCallsReply::getCoarse)) {
@@ -56,6 +68,10 @@ final class CallCoverage {
     }
 
     private static List<String> names(List<LocalCallsReply> nodes, Predicate<LocalCallsReply> wanted) {
-        return nodes.stream().filter(wanted).map(LocalCallsReply::getNode).sorted().toList();
+        return nodes.stream()
+                .filter(wanted)
+                .map(LocalCallsReply::getNode)
+                .sorted()
+                .toList();
     }
 }

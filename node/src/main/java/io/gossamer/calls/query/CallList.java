@@ -56,7 +56,10 @@ final class CallList {
 
     private static CallPair merged(LocalCallsReply.Pair pair) {
         return new CallPair(
-                pair.getCaller(), pair.getCallerNode().isEmpty() ? "" : ANY_NODE, pair.getCallee(), pair.getCalleeNode().isEmpty() ? "" : ANY_NODE);
+                pair.getCaller(),
+                pair.getCallerNode().isEmpty() ? "" : ANY_NODE,
+                pair.getCallee(),
+                pair.getCalleeNode().isEmpty() ? "" : ANY_NODE);
     }
 
     private static CallPairStats describe(CallPair pair, MeshSum row) {

@@ -14,7 +14,10 @@ record CallPair(String caller, String callerNode, String callee, String calleeNo
 
     static CallPair of(CallWindow.Pair pair) {
         return new CallPair(
-                nameOf(pair.getCaller()), pair.getCaller().getNode(), nameOf(pair.getCallee()), pair.getCallee().getNode());
+                nameOf(pair.getCaller()),
+                pair.getCaller().getNode(),
+                nameOf(pair.getCallee()),
+                pair.getCallee().getNode());
     }
 
     static CallPair of(LocalCallsReply.Pair pair) {

@@ -60,7 +60,9 @@ public final class CallQueryModule implements NodeModule {
         calls = new NodeCalls(context.config().node().name(), context.clock(), stored);
         readers = new WorkerPool(Niceness.threads("gossamer-call-query"), READERS_MAX, context.apiTally());
         query = new HostQuery<>(
-                membership, CallQueryGrpc.getLocalCallsMethod(), request -> readers.submit(() -> calls.answer(request, masker.get())));
+                membership,
+                CallQueryGrpc.getLocalCallsMethod(),
+                request -> readers.submit(() -> calls.answer(request, masker.get())));
         windows.subscribe(window -> {
             if (calls.add(window)) {
                 startRecording.run();
@@ -75,7 +77,8 @@ public final class CallQueryModule implements NodeModule {
         registry.metrics().meters().getPrometheusRegistry().register(calls);
         registry.limits()
                 .watch(
-                        CallLimits.PAIRS_MAX + " pairs of programs, or " + CallLimits.OUTSIDE_PAIRS_MAX + " with outside servers,",
+                        CallLimits.PAIRS_MAX + " pairs of programs, or " + CallLimits.OUTSIDE_PAIRS_MAX
+                                + " with outside servers,",
                         "calls counted as " + CallPair.OTHER.callee(),
                         "exclude the ports of the least important servers from the observer",
                         calls::unnamed);
@@ -85,7 +88,11 @@ public final class CallQueryModule implements NodeModule {
         if (Integer.toUnsignedLong(request.getLimit()) > CallLimits.LISTED_MAX) {
             throw CallFailure.invalid("limit is at most " + CallLimits.LISTED_MAX, "name a program to see fewer pairs");
         }
-        TimeRange range = TimeRange.of(request.getSince(), request.getUntil(), (double) DEFAULT_RANGE.toSeconds(), context.clock().wallMillis());
+        TimeRange range = TimeRange.of(
+                request.getSince(),
+                request.getUntil(),
+                (double) DEFAULT_RANGE.toSeconds(),
+                context.clock().wallMillis());
         return ask(over(range).setProgram(request.getProgram()).build())
                 .thenCompose(replies -> readers.submit(() -> CallList.of(request, replies)));
     }
@@ -95,14 +102,24 @@ public final class CallQueryModule implements NodeModule {
         if (!(request.getEnvironment() + request.getNamespace() + request.getVersion() + request.getZone()).isEmpty()) {
             return UnaryOperator.identity(); // packets name no deployment
         }
-        TimeRange range = TimeRange.of(request.getStart(), request.getEnd(), request.getLookbackSeconds(), context.clock().wallMillis());
+        TimeRange range = TimeRange.of(
+                request.getStart(),
+                request.getEnd(),
+                request.getLookbackSeconds(),
+                context.clock().wallMillis());
         String service = request.getService();
         long stepMillis = service.isEmpty() ? 0 : stepOf(range).toMillis();
-        CompletableFuture<ServerRows> asked = ask(over(range).setCalleesOnly(true).setProgram(service).setStepMillis(stepMillis).build())
+        CompletableFuture<ServerRows> asked = ask(over(range)
+                        .setCalleesOnly(true)
+                        .setProgram(service)
+                        .setStepMillis(stepMillis)
+                        .build())
                 .thenApply(ServerRows::new);
         return reply -> {
             ServerRows servers = asked.join();
-            return servers.isEmpty() ? reply : service.isEmpty() ? addToList(servers, reply) : servers.addToService(reply, service, stepMillis);
+            return servers.isEmpty()
+                    ? reply
+                    : service.isEmpty() ? addToList(servers, reply) : servers.addToService(reply, service, stepMillis);
         };
     }
 
@@ -116,14 +133,16 @@ public final class CallQueryModule implements NodeModule {
                         .join();
         ServiceStatsReply.Builder listed = servers.addToList(reply, hosts.orElse(List.of()));
         if (hosts.isEmpty()) {
-            listed.getCoverageBuilder().addWarnings("The programs could not be listed in time, so a server may appear under two names.");
+            listed.getCoverageBuilder()
+                    .addWarnings("The programs could not be listed in time, so a server may appear under two names.");
         }
         return listed.build();
     }
 
     private static Duration stepOf(TimeRange range) {
         long minutes = range.lengthMillis() / 60_000;
-        return Duration.ofMinutes(minutes <= 91 ? 1 : minutes <= 12 * 60 + 1 ? 10 : minutes <= 31 * 24 * 60 ? 60 : 24 * 60);
+        return Duration.ofMinutes(
+                minutes <= 91 ? 1 : minutes <= 12 * 60 + 1 ? 10 : minutes <= 31 * 24 * 60 ? 60 : 24 * 60);
     }
 
     private static LocalCallsRequest.Builder over(TimeRange range) {

@@ -59,21 +59,39 @@ final class CallSeries {
         if (observedSeconds.isEmpty()) {
             return MetricSnapshots.of();
         }
-        CounterSnapshot.Builder observed = CounterSnapshot.builder().name(OBSERVED).help("Time for which this node has measured calls.");
-        observedSeconds.forEach((accuracy, seconds) -> count(observed, Labels.of("accuracy", Accuracies.label(accuracy)), seconds));
-        CounterSnapshot.Builder calls = CounterSnapshot.builder().name(CALLS).help("Calls and failed connects, by outcome.");
-        CounterSnapshot.Builder failed = CounterSnapshot.builder().name("gossamer_calls_failed").help("Calls and connects that count against the server.");
+        CounterSnapshot.Builder observed =
+                CounterSnapshot.builder().name(OBSERVED).help("Time for which this node has measured calls.");
+        observedSeconds.forEach(
+                (accuracy, seconds) -> count(observed, Labels.of("accuracy", Accuracies.label(accuracy)), seconds));
+        CounterSnapshot.Builder calls =
+                CounterSnapshot.builder().name(CALLS).help("Calls and failed connects, by outcome.");
+        CounterSnapshot.Builder failed = CounterSnapshot.builder()
+                .name("gossamer_calls_failed")
+                .help("Calls and connects that count against the server.");
         CounterSnapshot.Builder opened = CounterSnapshot.builder().name(OPENED).help("Connections that were opened.");
-        GaugeSnapshot.Builder open = GaugeSnapshot.builder().name("gossamer_call_connections_open").help("Connections that are open.");
-        GaugeSnapshot.Builder waiting = GaugeSnapshot.builder().name("gossamer_calls_waiting").help("Calls and connects that have no answer yet.");
-        GaugeSnapshot.Builder protocols = GaugeSnapshot.builder().name(PROTOCOL).help("1 for each protocol that was recognised.");
-        HistogramSnapshot.Builder duration = HistogramSnapshot.builder().name(DURATION).help("Latency of the calls.");
+        GaugeSnapshot.Builder open =
+                GaugeSnapshot.builder().name("gossamer_call_connections_open").help("Connections that are open.");
+        GaugeSnapshot.Builder waiting = GaugeSnapshot.builder()
+                .name("gossamer_calls_waiting")
+                .help("Calls and connects that have no answer yet.");
+        GaugeSnapshot.Builder protocols =
+                GaugeSnapshot.builder().name(PROTOCOL).help("1 for each protocol that was recognised.");
+        HistogramSnapshot.Builder duration =
+                HistogramSnapshot.builder().name(DURATION).help("Latency of the calls.");
         pairs.forEach((pair, sum) -> {
             Labels labels = Labels.of(
-                    "caller", pair.caller(), "caller_node", pair.callerNode(), "callee", pair.callee(), "callee_node", pair.calleeNode());
+                    "caller",
+                    pair.caller(),
+                    "caller_node",
+                    pair.callerNode(),
+                    "callee",
+                    pair.callee(),
+                    "callee_node",
+                    pair.calleeNode());
             Outcome.ALL.stream()
                     .filter(outcome -> outcome == Outcome.SUCCESS || sum.count(outcome) > 0)
-                    .forEach(outcome -> count(calls, labels.add("outcome", outcome.label), (double) sum.count(outcome)));
+                    .forEach(
+                            outcome -> count(calls, labels.add("outcome", outcome.label), (double) sum.count(outcome)));
             count(failed, labels, (double) sum.failed());
             count(opened, labels, (double) sum.opened);
             set(open, labels, sum.open);
@@ -88,14 +106,25 @@ final class CallSeries {
             }
         });
         return MetricSnapshots.of(
-                observed.build(), calls.build(), failed.build(), opened.build(), open.build(), waiting.build(), protocols.build(), duration.build());
+                observed.build(),
+                calls.build(),
+                failed.build(),
+                opened.build(),
+                open.build(),
+                waiting.build(),
+                protocols.build(),
+                duration.build());
     }
 
     private static void count(CounterSnapshot.Builder counter, Labels labels, double value) {
-        counter.dataPoint(CounterDataPointSnapshot.builder().labels(labels).value(value).build());
+        counter.dataPoint(
+                CounterDataPointSnapshot.builder().labels(labels).value(value).build());
     }
 
     private static void set(GaugeSnapshot.Builder gauge, Labels labels, long value) {
-        gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value((double) value).build());
+        gauge.dataPoint(GaugeDataPointSnapshot.builder()
+                .labels(labels)
+                .value((double) value)
+                .build());
     }
 }

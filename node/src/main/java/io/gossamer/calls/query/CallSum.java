@@ -102,7 +102,9 @@ final class CallSum {
                 new Reason(error.getOutcome(), error.getCode(), error.getOperation()),
                 error,
                 (known, more) -> (more.getText().isEmpty() ? known : more)
-                        .toBuilder().setCount(known.getCount() + more.getCount()).build());
+                        .toBuilder()
+                                .setCount(known.getCount() + more.getCount())
+                                .build());
         if (errors.size() > CallLimits.ERRORS_MAX) {
             errors.values().remove(Collections.max(errors.values(), COMMONEST_FIRST));
         }
@@ -117,7 +119,10 @@ final class CallSum {
     }
 
     long failed() {
-        return Outcome.ALL.stream().filter(outcome -> outcome.failed).mapToLong(this::count).sum();
+        return Outcome.ALL.stream()
+                .filter(outcome -> outcome.failed)
+                .mapToLong(this::count)
+                .sum();
     }
 
     /** Empty if no call was timed. */
@@ -154,7 +159,10 @@ final class CallSum {
                 .setOpen(open)
                 .setWaiting(waiting);
         outcomes.forEach((outcome, count) -> sums.putOutcomes(outcome.label, count));
-        errors.values().stream().sorted(COMMONEST_FIRST).limit(CallLimits.KEPT_ERRORS_MAX).forEach(sums::addErrors);
+        errors.values().stream()
+                .sorted(COMMONEST_FIRST)
+                .limit(CallLimits.KEPT_ERRORS_MAX)
+                .forEach(sums::addErrors);
         int first = 0;
         int end = buckets.length;
         while (first < end && buckets[first] == 0) {

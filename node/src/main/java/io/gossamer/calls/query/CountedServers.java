@@ -26,7 +26,8 @@ final class CountedServers {
             nodesWithRequests.addAll(row.getNodesList());
         }
         hosts.forEach(host -> host.getProgramsList()
-                .forEach(program -> programs.computeIfAbsent(program.getName(), first -> new ArrayList<>()).add(program)));
+                .forEach(program -> programs.computeIfAbsent(program.getName(), first -> new ArrayList<>())
+                        .add(program)));
     }
 
     static boolean hasSpans(RequestStats row) {
@@ -47,7 +48,9 @@ final class CountedServers {
             return false;
         }
         List<Program> replicas = programs.getOrDefault(name, List.of());
-        List<Program> here = replicas.stream().filter(program -> program.getNode().equals(node)).toList();
+        List<Program> here = replicas.stream()
+                .filter(program -> program.getNode().equals(node))
+                .toList();
         return (here.isEmpty() ? replicas : here).stream().anyMatch(this::isCounted);
     }
 
@@ -61,6 +64,7 @@ final class CountedServers {
     private static boolean logsRequests(Program program) {
         return program.getLogsRequests()
                 || (program.getLogsList().stream().anyMatch(file -> file.indexOf("access", file.lastIndexOf('/')) >= 0)
-                        && program.getBlindSpotsList().stream().allMatch(spot -> spot.getKind().equals("no_durations")));
+                        && program.getBlindSpotsList().stream()
+                                .allMatch(spot -> spot.getKind().equals("no_durations")));
     }
 }

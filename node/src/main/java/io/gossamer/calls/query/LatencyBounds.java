@@ -8,7 +8,24 @@ import java.util.stream.IntStream;
 /** Converts between the narrow buckets of {@link Latencies} and the wide ones of the series. */
 final class LatencyBounds {
     private static final double[] SECONDS = {
-        0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10, 30, 120, Double.POSITIVE_INFINITY
+        0.0001,
+        0.00025,
+        0.0005,
+        0.001,
+        0.0025,
+        0.005,
+        0.01,
+        0.025,
+        0.05,
+        0.1,
+        0.25,
+        0.5,
+        1,
+        2.5,
+        10,
+        30,
+        120,
+        Double.POSITIVE_INFINITY
     };
 
     static final int COUNT = SECONDS.length;

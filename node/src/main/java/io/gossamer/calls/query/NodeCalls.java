@@ -47,7 +47,8 @@ final class NodeCalls implements MultiCollector {
                 CallPair admitted = table.admit(CallPair.of(pair), lastMillis);
                 rows.add(new CountedWindow.Row(admitted, pair.getCounts()));
                 if (admitted.isOther()) {
-                    unnamed.addAndGet(Math.max(0, pair.getCounts().getSucceeded() + CallTotals.failed(pair.getCounts())));
+                    unnamed.addAndGet(
+                            Math.max(0, pair.getCounts().getSucceeded() + CallTotals.failed(pair.getCounts())));
                 }
             }
         }
@@ -85,7 +86,9 @@ final class NodeCalls implements MultiCollector {
         long now = clock.wallMillis();
         long deadline = clock.monotonicNanos() + CallLimits.READ_TIMEOUT.toNanos();
         Selection selection = new Selection(request);
-        LocalCallsReply.Builder reply = LocalCallsReply.newBuilder().setNode(node).setPresent(request.getToMillis() >= now - CallLimits.STALE_MILLIS);
+        LocalCallsReply.Builder reply = LocalCallsReply.newBuilder()
+                .setNode(node)
+                .setPresent(request.getToMillis() >= now - CallLimits.STALE_MILLIS);
         RecentCalls recent = request.getFromMillis() >= fine.firstMillis(now) ? fine : minutes;
         synchronized (this) {
             recent.addTo(selection, now);
@@ -97,7 +100,11 @@ final class NodeCalls implements MultiCollector {
         long remembered = Math.max(startedMillis, recent.firstMillis(now));
         if (request.getFromMillis() < remembered) {
             reply.setCoarse(new StoredCalls(
-                            store, node, selection, Math.min(request.getToMillis(), remembered), () -> clock.monotonicNanos() - deadline > 0)
+                            store,
+                            node,
+                            selection,
+                            Math.min(request.getToMillis(), remembered),
+                            () -> clock.monotonicNanos() - deadline > 0)
                     .read());
         }
         selection.addTo(reply, mask);

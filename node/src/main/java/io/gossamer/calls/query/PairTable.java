@@ -15,7 +15,8 @@ final class PairTable {
     CallPair admit(CallPair pair, long nowMillis) {
         boolean known = pairs.containsKey(pair);
         int named = pairs.size() - (pairs.containsKey(CallPair.OTHER) ? 1 : 0);
-        boolean fits = known || (named < CallLimits.PAIRS_MAX && (!pair.leavesMesh() || outside < CallLimits.OUTSIDE_PAIRS_MAX));
+        boolean fits = known
+                || (named < CallLimits.PAIRS_MAX && (!pair.leavesMesh() || outside < CallLimits.OUTSIDE_PAIRS_MAX));
         outside += fits && !known && pair.leavesMesh() ? 1 : 0;
         CallPair admitted = fits ? pair : CallPair.OTHER;
         pairs.put(admitted, nowMillis);

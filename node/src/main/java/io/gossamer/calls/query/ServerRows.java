@@ -31,7 +31,9 @@ final class ServerRows {
 
     ServerRows(HostQuery.Replies<LocalCallsReply> replies) {
         this.replies = replies;
-        replies.replies().stream().filter(node -> node.getStepsCount() > 0).forEach(node -> observed.add(node.getNode()));
+        replies.replies().stream()
+                .filter(node -> node.getStepsCount() > 0)
+                .forEach(node -> observed.add(node.getNode()));
     }
 
     /** Whether no node measured calls in the range. */
@@ -51,14 +53,18 @@ final class ServerRows {
             if (known || counted.isTaken(callee.callee())) {
                 split.add(callee.callee());
             }
-            if (!known && !callee.isOther() && !counted.isTaken(CallPair.placed(callee.callee(), callee.calleeNode()))) {
+            if (!known
+                    && !callee.isOther()
+                    && !counted.isTaken(CallPair.placed(callee.callee(), callee.calleeNode()))) {
                 uncounted.add(callee);
             }
         }
         Map<String, MeshSum> servers = new HashMap<>();
         forEachPair((node, step, pair, seconds) -> {
             if (uncounted.contains(CallPair.of(pair))) {
-                String name = split.contains(pair.getCallee()) ? CallPair.placed(pair.getCallee(), pair.getCalleeNode()) : pair.getCallee();
+                String name = split.contains(pair.getCallee())
+                        ? CallPair.placed(pair.getCallee(), pair.getCalleeNode())
+                        : pair.getCallee();
                 servers.computeIfAbsent(name, first -> new MeshSum()).add(node, step, pair, seconds);
             }
         });
@@ -67,14 +73,17 @@ final class ServerRows {
         reply.getServicesList().forEach(row -> rows.add(withSource(row)));
         servers.entrySet().stream()
                 .filter(server -> server.getValue().sum.calls() > 0)
-                .sorted(Comparator.comparing((Map.Entry<String, MeshSum> server) -> server.getValue().calleeNodes.isEmpty())
+                .sorted(Comparator.comparing((Map.Entry<String, MeshSum> server) ->
+                                server.getValue().calleeNodes.isEmpty())
                         .thenComparingLong(server -> -server.getValue().sum.calls()))
                 .limit(CallLimits.LISTED_MAX)
-                .forEach(server -> rows.add(describe(server.getValue()).setService(server.getKey()).build()));
+                .forEach(server -> rows.add(
+                        describe(server.getValue()).setService(server.getKey()).build()));
         rows.sort(BY_NAME);
         ServiceStatsReply.Builder listed = warned(reply).clearServices().addAllServices(rows);
         if (servers.size() > CallLimits.LISTED_MAX || callees.stream().anyMatch(CallPair::isOther)) {
-            listed.getCoverageBuilder().addWarnings("There are too many servers, so some are missing; see `gossamer calls`.");
+            listed.getCoverageBuilder()
+                    .addWarnings("There are too many servers, so some are missing; see `gossamer calls`.");
         }
         return listed;
     }
@@ -82,14 +91,21 @@ final class ServerRows {
     /** Describes the one server that was asked for, unless spans or a log already do. */
     ServiceStatsReply addToService(ServiceStatsReply reply, String name, long stepMillis) {
         if (reply.getServicesCount() + reply.getOperationsCount() > 0) {
-            return reply.toBuilder().clearServices().addAllServices(reply.getServicesList().stream().map(ServerRows::withSource).toList()).build();
+            return reply.toBuilder()
+                    .clearServices()
+                    .addAllServices(reply.getServicesList().stream()
+                            .map(ServerRows::withSource)
+                            .toList())
+                    .build();
         }
         MeshSum total = new MeshSum();
         Map<Long, MeshSum> steps = new TreeMap<>();
-        replies.replies().forEach(node -> node.getStepsList().forEach(step -> steps.putIfAbsent(step.getStartMillis(), new MeshSum())));
+        replies.replies().forEach(node -> node.getStepsList()
+                .forEach(step -> steps.putIfAbsent(step.getStartMillis(), new MeshSum())));
         forEachPair((node, step, pair, seconds) -> {
             total.add(node, step, pair, seconds);
-            steps.computeIfAbsent(step.getStartMillis(), first -> new MeshSum()).add(node, step, pair, step.getObservedSeconds());
+            steps.computeIfAbsent(step.getStartMillis(), first -> new MeshSum())
+                    .add(node, step, pair, step.getObservedSeconds());
         });
         if (total.sum.calls() == 0) {
             return reply;
@@ -99,12 +115,15 @@ final class ServerRows {
                 .addServices(row)
                 .addOperations(row.setOperation(ALL_OPERATIONS))
                 .setStepSeconds((int) (stepMillis / 1000));
-        steps.forEach((start, step) -> described.addSeries(describe(step).clearNodes().clearOutside().setStart(Timestamps.fromMillis(start))));
+        steps.forEach((start, step) ->
+                described.addSeries(describe(step).clearNodes().clearOutside().setStart(Timestamps.fromMillis(start))));
         return described.build();
     }
 
     private static RequestStats withSource(RequestStats row) {
-        return row.toBuilder().setMeasuredBy(CountedServers.hasSpans(row) ? "spans" : "log").build();
+        return row.toBuilder()
+                .setMeasuredBy(CountedServers.hasSpans(row) ? "spans" : "log")
+                .build();
     }
 
     private interface PairVisitor {
@@ -113,8 +132,11 @@ final class ServerRows {
 
     private void forEachPair(PairVisitor visitor) {
         for (LocalCallsReply node : replies.replies()) {
-            double seconds = node.getStepsList().stream().mapToDouble(LocalCallsReply.Step::getObservedSeconds).sum();
-            node.getStepsList().forEach(step -> step.getPairsList().forEach(pair -> visitor.visit(node, step, pair, seconds)));
+            double seconds = node.getStepsList().stream()
+                    .mapToDouble(LocalCallsReply.Step::getObservedSeconds)
+                    .sum();
+            node.getStepsList()
+                    .forEach(step -> step.getPairsList().forEach(pair -> visitor.visit(node, step, pair, seconds)));
         }
     }
 
@@ -128,7 +150,8 @@ final class ServerRows {
                 .addAllNodes(server.calleeNodes)
                 .setMeasuredBy("packets")
                 .setOutside(server.calleeNodes.isEmpty())
-                .setAccuracy(Accuracies.label(observed.containsAll(server.calleeNodes) ? server.accuracy : Accuracy.INCOMPLETE));
+                .setAccuracy(Accuracies.label(
+                        observed.containsAll(server.calleeNodes) ? server.accuracy : Accuracy.INCOMPLETE));
         sum.quantileSeconds(0.5).ifPresentOrElse(row::setP50Seconds, () -> row.setUntimed(true));
         sum.quantileSeconds(0.95).ifPresent(row::setP95Seconds);
         sum.quantileSeconds(0.99).ifPresent(row::setP99Seconds);
@@ -139,7 +162,9 @@ final class ServerRows {
     private ServiceStatsReply.Builder warned(ServiceStatsReply reply) {
         ServiceStatsReply.Builder warned = reply.toBuilder();
         QueryCoverage.Builder coverage = warned.getCoverageBuilder();
-        Set<String> missing = coverage.getMissingList().stream().map(QueryCoverage.Missing::getNode).collect(Collectors.toSet());
+        Set<String> missing = coverage.getMissingList().stream()
+                .map(QueryCoverage.Missing::getNode)
+                .collect(Collectors.toSet());
         CallCoverage.warn(
                 coverage,
                 replies.unreached().stream()
@@ -151,7 +176,8 @@ final class ServerRows {
                 "The calls that were measured on %s are missing; see `gossamer calls`.");
         CallCoverage.warn(coverage, CallCoverage.stopped(replies.replies()), CallCoverage.STOPPED);
         if (replies.replies().stream().anyMatch(LocalCallsReply::getCoarse)) {
-            coverage.addWarnings("Some calls were read from the series, so the latencies that come from packets are rough.");
+            coverage.addWarnings(
+                    "Some calls were read from the series, so the latencies that come from packets are rough.");
         }
         return warned;
     }

@@ -8,7 +8,6 @@ import io.gossamer.promql.model.Samples;
 import io.gossamer.promql.model.SeriesSource;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 
@@ -38,28 +37,36 @@ final class StoredCalls {
 
     /** Adds what was recorded from the selection's start on, and returns whether that included latencies. Blocks. */
     boolean read() {
-        select(CallSeries.OBSERVED + "_total", (labels, samples) -> increases(samples, (millis, seconds) -> {
-            selection.addObserved(millis, seconds, Accuracies.of(labels.get("accuracy")));
-            observed = true;
-        }));
+        select(
+                CallSeries.OBSERVED + "_total",
+                (labels, samples) -> increases(samples, (millis, seconds) -> {
+                    selection.addObserved(millis, seconds, Accuracies.of(labels.get("accuracy")));
+                    observed = true;
+                }));
         if (!observed) {
             return false;
         }
-        selectPairs(CallSeries.CALLS + "_total", (labels, samples) -> increases(
-                samples, (millis, calls) -> sum(millis, labels).add(Outcome.of(labels.get("outcome")), Math.round(calls))));
-        selectPairs(CallSeries.OPENED + "_total", (labels, samples) -> increases(
-                samples, (millis, opened) -> sum(millis, labels).opened += Math.round(opened)));
+        selectPairs(
+                CallSeries.CALLS + "_total",
+                (labels, samples) -> increases(samples, (millis, calls) -> sum(millis, labels)
+                        .add(Outcome.of(labels.get("outcome")), Math.round(calls))));
+        selectPairs(
+                CallSeries.OPENED + "_total",
+                (labels, samples) ->
+                        increases(samples, (millis, opened) -> sum(millis, labels).opened += Math.round(opened)));
         selectPairs(CallSeries.PROTOCOL, (labels, samples) -> {
             long last = samples.time(samples.size() - 1);
             if (last > selection.fromMillis()) {
                 sum(last, labels).addProtocol(labels.get("protocol"));
             }
         });
-        Map<CallSum, double[]> cumulative = new IdentityHashMap<>();
+        IdentityHashMap<CallSum, double[]> cumulative = new IdentityHashMap<>();
         selectPairs(CallSeries.DURATION + "_bucket", (labels, samples) -> {
             int bucket = LatencyBounds.indexOf(Formats.parse(labels.get("le")).orElse(Double.POSITIVE_INFINITY));
-            increases(samples, (millis, calls) ->
-                    cumulative.computeIfAbsent(sum(millis, labels), first -> new double[LatencyBounds.COUNT])[bucket] += calls);
+            increases(
+                    samples,
+                    (millis, calls) -> cumulative
+                            .computeIfAbsent(sum(millis, labels), first -> new double[LatencyBounds.COUNT])[bucket] += calls);
         });
         cumulative.forEach((sum, counts) -> LatencyBounds.spread(counts, sum.buckets));
         return !cumulative.isEmpty();
@@ -70,7 +77,8 @@ final class StoredCalls {
     }
 
     private static CallPair pairOf(Labels labels) {
-        return new CallPair(labels.get("caller"), labels.get("caller_node"), labels.get("callee"), labels.get("callee_node"));
+        return new CallPair(
+                labels.get("caller"), labels.get("caller_node"), labels.get("callee"), labels.get("callee_node"));
     }
 
     private void selectPairs(String metric, BiConsumer<Labels, Samples> visitor) {
@@ -83,12 +91,18 @@ final class StoredCalls {
 
     private void select(String metric, BiConsumer<Labels, Samples> visitor) {
         store.select(
-                List.of(Matcher.equal(Labels.NAME, metric), Matcher.equal("job", "gossamer"), Matcher.equal("instance", node)),
+                List.of(
+                        Matcher.equal(Labels.NAME, metric),
+                        Matcher.equal("job", "gossamer"),
+                        Matcher.equal("instance", node)),
                 selection.fromMillis() - LOOKBACK_MILLIS,
                 toMillis,
                 (labels, samples) -> {
                     if (overdue.getAsBoolean()) {
-                        throw new CallFailure(CallFailure.Kind.UNAVAILABLE, "reading its series took too long; choose a shorter range", "");
+                        throw new CallFailure(
+                                CallFailure.Kind.UNAVAILABLE,
+                                "reading its series took too long; choose a shorter range",
+                                "");
                     }
                     visitor.accept(labels, samples);
                 });

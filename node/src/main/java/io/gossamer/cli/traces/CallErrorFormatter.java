@@ -23,21 +23,24 @@ final class CallErrorFormatter {
         if (pair.getAbandoned() > 0) {
             parts.add(pair.getAbandoned() + " abandoned");
         }
-        return CallsCommand.mark(pair.getAccuracy()) + pair.getCalls() + (pair.getCalls() == 1 ? " call" : " calls")
+        return CallsCommand.mark(pair.getAccuracy())
+                + pair.getCalls()
+                + (pair.getCalls() == 1 ? " call" : " calls")
                 + parts.stream().map(part -> ", " + part).collect(Collectors.joining());
     }
 
     /** Such as {@code 12 × error 25006 for UPDATE: "cannot execute UPDATE in a read-only transaction"}. */
     static String sentence(CallPairStats.Error error) {
-        String what = switch (error.getOutcome()) {
-            case "refused" -> "connection refused";
-            case "unreachable" -> "no answer";
-            case "handshake" -> "failed TLS handshake";
-            case "dropped" -> "closed by the server without a reply";
-            case "abandoned" -> "abandoned by the client before the reply";
-            case "rejected" -> error.getCode().isEmpty() ? "rejected" : "rejected with";
-            default -> "error";
-        };
+        String what =
+                switch (error.getOutcome()) {
+                    case "refused" -> "connection refused";
+                    case "unreachable" -> "no answer";
+                    case "handshake" -> "failed TLS handshake";
+                    case "dropped" -> "closed by the server without a reply";
+                    case "abandoned" -> "abandoned by the client before the reply";
+                    case "rejected" -> error.getCode().isEmpty() ? "rejected" : "rejected with";
+                    default -> "error";
+                };
         return error.getCount() + " × " + what
                 + (error.getCode().isEmpty() ? "" : " " + error.getCode())
                 + (error.getOperation().isEmpty() ? "" : " for " + error.getOperation())

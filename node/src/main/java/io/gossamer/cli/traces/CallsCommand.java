@@ -40,12 +40,15 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
     private static final int LIMIT_MAX = 1_000;
     private static final int TABLE_LIMIT = 50;
 
-    /** The columns after the names, with their gaps. */
-    private static final int FIGURES_WIDTH = 56;
+    /** The columns of numbers, and the gaps between all columns. */
+    private static final int FIGURES_WIDTH = 48;
 
     private static final int NAME_WIDTH_MIN = 12;
 
-    @Parameters(arity = "0..1", paramLabel = "PROGRAM", description = "Only calls from or to this program, or 'PROGRAM on NODE'.")
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PROGRAM",
+            description = "Only calls from or to this program, or 'PROGRAM on NODE'.")
     String program = "";
 
     @Mixin
@@ -54,14 +57,19 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
     @Option(names = "--hosts", description = "Keep the hosts of a program apart.")
     boolean hosts;
 
-    @Option(names = "--limit", paramLabel = "N", description = "The most pairs, failing and busy ones first (default: 50 in a table, otherwise 1000).")
-    @Nullable Integer limit;
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "The most pairs, failing and busy ones first (default: 50 in a table, otherwise 1000).")
+    @Nullable
+    Integer limit;
 
     @Override
     protected CallsReply fetch(MeshClient mesh) {
         int most = limit != null ? limit : printsTable() ? TABLE_LIMIT : LIMIT_MAX;
         OptionRange.check("--limit", most, 1, LIMIT_MAX);
-        CallsRequest.Builder request = CallsRequest.newBuilder().setProgram(program).setHosts(hosts).setLimit(most);
+        CallsRequest.Builder request =
+                CallsRequest.newBuilder().setProgram(program).setHosts(hosts).setLimit(most);
         range.apply(terminal(), request::setSince, request::setUntil);
         CallsReply reply = query(mesh, CallQueryGrpc.getCallsMethod(), request.build(), CallsReply::getCoverage);
         if (reply.getOmitted() > 0 && !printsTable()) {
@@ -71,18 +79,22 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
     }
 
     private static String omitted(CallsReply reply) {
-        return reply.getOmitted() + (reply.getOmitted() == 1 ? " more pair is" : " more pairs are") + " not shown. Name a program, or raise --limit.";
+        return reply.getOmitted() + (reply.getOmitted() == 1 ? " more pair is" : " more pairs are")
+                + " not shown. Name a program, or raise --limit.";
     }
 
     @Override
     protected void page(CallsReply reply, Page page) {
         List<CallPairStats> pairs = reply.getPairsList();
         if (pairs.isEmpty()) {
-            boolean measured = reply.getUnobservedCount() + reply.getCoverage().getMissingCount() < reply.getCoverage().getAsked();
+            boolean measured = reply.getUnobservedCount() + reply.getCoverage().getMissingCount()
+                    < reply.getCoverage().getAsked();
             page.line(
                     !measured
                             ? "Calls are unknown, because no node that answered has measured them in this time range."
-                            : nothing("No calls were seen in this time range. " + (program.isEmpty() ? "Use" : "Check the name, or use") + " --since to look further back."));
+                            : nothing("No calls were seen in this time range. "
+                                    + (program.isEmpty() ? "Use" : "Check the name, or use")
+                                    + " --since to look further back."));
             return;
         }
         page.table(table(pairs, Integer.MAX_VALUE, Integer.MAX_VALUE), () -> narrowTable(pairs, page.columns()));
@@ -102,20 +114,25 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
     }
 
     private Table narrowTable(List<CallPairStats> pairs, int columns) {
-        int room = Math.max(2 * NAME_WIDTH_MIN, columns - FIGURES_WIDTH);
-        int callers = pairs.stream().mapToInt(pair -> Width.of(caller(pair))).max().orElse(0);
-        int callees = pairs.stream().mapToInt(pair -> Width.of(callee(pair))).max().orElse(0);
+        int protocols =
+                pairs.stream().mapToInt(pair -> Width.of(protocols(pair))).max().orElse(0);
+        int room = Math.max(2 * NAME_WIDTH_MIN, columns - FIGURES_WIDTH - Math.max("PROTOCOL".length(), protocols));
+        int callers =
+                pairs.stream().mapToInt(pair -> Width.of(caller(pair))).max().orElse(0);
+        int callees =
+                pairs.stream().mapToInt(pair -> Width.of(callee(pair))).max().orElse(0);
         int callerWidth = Math.min(callers, Math.max(room / 2, room - callees));
         return table(pairs, callerWidth, room - callerWidth);
     }
 
     private Table table(List<CallPairStats> pairs, int callerWidth, int calleeWidth) {
-        Table table = new Table().left("CALLER", "CALLEE", "PROTOCOL").right("PER SEC", "FAILED", "P50", "P95", "WAITING");
+        Table table =
+                new Table().left("CALLER", "CALLEE", "PROTOCOL").right("PER SEC", "FAILED", "P50", "P95", "WAITING");
         for (CallPairStats pair : pairs) {
             table.row(
                     Cell.of(shortened(caller(pair), callerWidth)),
                     Cell.of(shortened(callee(pair), calleeWidth)),
-                    Cell.of(String.join(", ", pair.getProtocolsList())),
+                    Cell.of(protocols(pair)),
                     Cell.of(mark(pair.getAccuracy()) + rate(pair.getPerSecond())),
                     pair.getCalls() == 0 ? Cell.unknown() : errorRate(pair.getFailed(), pair.getCalls()),
                     pair.hasP50Seconds() ? delay(pair.getP50Seconds()) : Cell.unknown(),
@@ -123,6 +140,10 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
                     pair.hasWaiting() ? number(pair.getWaiting()) : Cell.unknown());
         }
         return table;
+    }
+
+    private static String protocols(CallPairStats pair) {
+        return String.join(",", pair.getProtocolsList());
     }
 
     private String caller(CallPairStats pair) {
@@ -146,14 +167,18 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
             return shown;
         }
         int tail = shown.length() - width / 2;
-        return Escape.truncate(shown, width - width / 2) + shown.substring(Character.isLowSurrogate(shown.charAt(tail)) ? tail + 1 : tail);
+        return Escape.truncate(shown, width - width / 2)
+                + shown.substring(Character.isLowSurrogate(shown.charAt(tail)) ? tail + 1 : tail);
     }
 
     private static String rate(double perSecond) {
         if (perSecond > 0 && perSecond < 0.005) {
             return "<0.01";
         }
-        return String.format(Locale.ROOT, perSecond == 0 || perSecond >= 99.95 ? "%.0f" : perSecond >= 0.995 ? "%.1f" : "%.2f", perSecond);
+        return String.format(
+                Locale.ROOT,
+                perSecond == 0 || perSecond >= 99.95 ? "%.0f" : perSecond >= 0.995 ? "%.1f" : "%.2f",
+                perSecond);
     }
 
     /** What goes before a count that is not exact. */

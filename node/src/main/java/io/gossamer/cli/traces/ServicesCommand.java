@@ -176,7 +176,9 @@ public final class ServicesCommand extends QueryCommand<Message> {
             return Csv.of(reply);
         }
         Csv csv = Csv.of(RequestStats.getDescriptor(), rows(stats));
-        return rows(stats).stream().anyMatch(RequestStats::hasMeasuredBy) ? csv : csv.without("measuredBy", "outside", "accuracy");
+        return rows(stats).stream().anyMatch(RequestStats::hasMeasuredBy)
+                ? csv
+                : csv.without("measuredBy", "outside", "accuracy");
     }
 
     @Override
@@ -237,17 +239,20 @@ public final class ServicesCommand extends QueryCommand<Message> {
             table.row(
                     Cell.of(service.isEmpty() ? row.getService() : Escape.truncate(row.getOperation(), 60)),
                     Cell.of(CallsCommand.mark(row.getAccuracy()) + row.getCount()),
-                    Cell.of(CallsCommand.mark(row.getAccuracy()) + String.format(Locale.ROOT, "%.1f", 60 * row.getPerSecond())),
+                    Cell.of(CallsCommand.mark(row.getAccuracy())
+                            + String.format(Locale.ROOT, "%.1f", 60 * row.getPerSecond())),
                     errorRate(row.getErrors(), row.getCount()),
                     row.getUntimed() ? Cell.unknown() : delay(row.getP50Seconds()),
                     row.getUntimed() ? Cell.unknown() : delay(row.getP95Seconds()),
                     row.getUntimed() ? Cell.unknown() : delay(row.getP99Seconds()),
                     row.getUntimed() ? Cell.unknown() : delay(row.getMaxSeconds()),
                     Cell.of(row.getMeasuredBy()),
-                    row.getOutside() ? Cell.faint("outside") : Cell.of(
-                            row.getNodesCount() > 4
-                                    ? row.getNodesCount() + " hosts"
-                                    : String.join(" ", row.getNodesList())));
+                    row.getOutside()
+                            ? Cell.faint("outside")
+                            : Cell.of(
+                                    row.getNodesCount() > 4
+                                            ? row.getNodesCount() + " hosts"
+                                            : String.join(" ", row.getNodesList())));
         }
         return table;
     }

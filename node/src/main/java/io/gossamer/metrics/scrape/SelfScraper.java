@@ -37,9 +37,16 @@ public final class SelfScraper implements AutoCloseable {
     private static final String JOB = "gossamer";
 
     /** Counters that appear with their first span or call. */
-    private static final List<String> STARTED_AT_ZERO =
-            List.of("traces_", "gossamer_service_requests_", "gossamer_service_errors_", "gossamer_service_duration_",
-            "gossamer_calls_total", "gossamer_calls_failed_", "gossamer_calls_observed_", "gossamer_call_duration_", "gossamer_call_connections_opened_");
+    private static final List<String> STARTED_AT_ZERO = List.of(
+            "traces_",
+            "gossamer_service_requests_",
+            "gossamer_service_errors_",
+            "gossamer_service_duration_",
+            "gossamer_calls_total",
+            "gossamer_calls_failed_",
+            "gossamer_calls_observed_",
+            "gossamer_call_duration_",
+            "gossamer_call_connections_opened_");
 
     private final NodeContext context;
     private final Supplier<MembershipView> members;

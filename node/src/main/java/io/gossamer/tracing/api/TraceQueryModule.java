@@ -58,7 +58,8 @@ public final class TraceQueryModule implements NodeModule {
     private final TelemetryModule telemetry;
     private final InstrumentModule instruments;
     private volatile Optional<ProgramDirectory> programs = Optional.empty();
-    private volatile Function<ServiceStatsRequest, UnaryOperator<ServiceStatsReply>> moreServices = request -> UnaryOperator.identity();
+    private volatile Function<ServiceStatsRequest, UnaryOperator<ServiceStatsReply>> moreServices =
+            request -> UnaryOperator.identity();
     private final LocalShard shard;
     private final CopyShards copies;
     private final TraceQueries queries;

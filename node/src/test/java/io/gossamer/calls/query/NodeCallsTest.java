@@ -1,11 +1,11 @@
 package io.gossamer.calls.query;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.gossamer.calls.query.Windows.ask;
 import static io.gossamer.calls.query.Windows.failing;
 import static io.gossamer.calls.query.Windows.last;
 import static io.gossamer.calls.query.Windows.next;
 import static io.gossamer.calls.query.Windows.pair;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -56,16 +56,25 @@ class NodeCallsTest {
 
     private Map<String, Double> scrape() throws IOException {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
-        io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter.create().write(text, a.collect());
-        return text.toString(StandardCharsets.UTF_8).lines().filter(line -> !line.startsWith("#")).collect(Collectors.toMap(
-                line -> line.substring(0, line.lastIndexOf(' ')), line -> Double.valueOf(line.substring(line.lastIndexOf(' ')))));
+        io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter.create()
+                .write(text, a.collect());
+        return text.toString(StandardCharsets.UTF_8)
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .collect(Collectors.toMap(
+                        line -> line.substring(0, line.lastIndexOf(' ')),
+                        line -> Double.valueOf(line.substring(line.lastIndexOf(' ')))));
     }
 
     /** As a node records its own metrics. */
     private void record() throws IOException {
         scrape().forEach((series, value) -> {
-            Map<String, String> labels = new HashMap<>(Map.of(Labels.NAME, series.replaceFirst("\\{.*", ""), "job", "gossamer", "instance", "a"));
-            Pattern.compile("(\\w+)=\"([^\"]+)\"").matcher(series).results().forEach(label -> labels.put(label.group(1), label.group(2)));
+            Map<String, String> labels = new HashMap<>(
+                    Map.of(Labels.NAME, series.replaceFirst("\\{.*", ""), "job", "gossamer", "instance", "a"));
+            Pattern.compile("(\\w+)=\"([^\"]+)\"")
+                    .matcher(series)
+                    .results()
+                    .forEach(label -> labels.put(label.group(1), label.group(2)));
             Samples samples = recorded.computeIfAbsent(Labels.of(labels), first -> new Samples());
             if (samples.size() == 0) {
                 samples.add(clock.wallMillis() - 1, 0);
@@ -77,20 +86,31 @@ class NodeCallsTest {
     @Test
     void replicasAreMergedAndEachCallCountsOnce() {
         for (int i = 0; i < 10; i++) {
-            CallWindow window = next(clock, pair("shop@a", "db@b", 20, 1), pair("", "shop@a", 2, 50)).build();
+            CallWindow window = next(clock, pair("shop@a", "db@b", 20, 1), pair("", "shop@a", 2, 50))
+                    .build();
             a.add(window);
-            b.add(window.toBuilder().clearPairs().addPairs(pair("shop@a", "db@b", 20, 1).setCountedElsewhere(true)).addPairs(pair("shop@b", "db@b", 4, 100)).build());
+            b.add(window.toBuilder()
+                    .clearPairs()
+                    .addPairs(pair("shop@a", "db@b", 20, 1).setCountedElsewhere(true))
+                    .addPairs(pair("shop@b", "db@b", 4, 100))
+                    .build());
         }
         CallsReply reply = list(MINUTES);
         assertThat(reply.getPairsList())
-                .extracting(CallPairStats::getCaller, CallPairStats::getCallee, CallPairStats::getCalls, CallPairStats::getPerSecond)
+                .extracting(
+                        CallPairStats::getCaller,
+                        CallPairStats::getCallee,
+                        CallPairStats::getCalls,
+                        CallPairStats::getPerSecond)
                 .containsExactly(tuple("shop", "db", 240L, 12.0), tuple("outside", "shop", 20L, 1.0));
         assertThat(reply.getPairs(0).getCallerNodesList()).containsExactly("a", "b");
         assertThat(reply.getPairs(0).getP50Seconds()).isCloseTo(0.001, withinPercentage(10));
         assertThat(reply.getPairs(0).getP95Seconds()).isCloseTo(0.1, withinPercentage(10));
         assertThat(reply.getCoverage().getWarningsList()).isEmpty();
 
-        CallsReply apart = CallList.of(CallsRequest.newBuilder().setHosts(true).setLimit(1).build(), ask(last(MINUTES, clock).setProgram("DB"), a, b));
+        CallsReply apart = CallList.of(
+                CallsRequest.newBuilder().setHosts(true).setLimit(1).build(),
+                ask(last(MINUTES, clock).setProgram("DB"), a, b));
         assertThat(apart.getPairsList()).extracting(CallPairStats::getCalls).containsExactly(200L);
         assertThat(apart.getOmitted()).isOne();
     }
@@ -104,9 +124,13 @@ class NodeCallsTest {
         failing(pair, CallFailures.Kind.REFUSED, "", "", 1);
         a.add(next(clock, pair).build());
         CallPairStats stats = list(MINUTES).getPairs(0);
-        assertThat(List.of(stats.getCalls(), stats.getFailed(), stats.getRejected(), stats.getAbandoned())).containsExactly(69L, 4L, 50L, 5L);
+        assertThat(List.of(stats.getCalls(), stats.getFailed(), stats.getRejected(), stats.getAbandoned()))
+                .containsExactly(69L, 4L, 50L, 5L);
         assertThat(stats.getCommonestError().getCode()).isEqualTo("25006");
-        assertThat(a.answer(last(MINUTES, clock).build(), text -> text.replace("bob", "***")).toString()).contains("says ***").doesNotContain("bob");
+        assertThat(a.answer(last(MINUTES, clock).build(), text -> text.replace("bob", "***"))
+                        .toString())
+                .contains("says ***")
+                .doesNotContain("bob");
     }
 
     @Test
@@ -116,20 +140,26 @@ class NodeCallsTest {
         a.add(next(clock, pair("shop@a", "db@b", 1, 1)).setWatchedShare(0.25f).build());
         clock.advance(Duration.ofMinutes(1).toNanos());
         a.add(next(clock, pair("shop@a", "db@b", 1, 1)).build());
-        assertThat(Stream.of(30, 90, 150).map(seconds -> list(Duration.ofSeconds(seconds)).getPairs(0).getAccuracy()))
+        assertThat(Stream.of(30, 90, 150)
+                        .map(seconds ->
+                                list(Duration.ofSeconds(seconds)).getPairs(0).getAccuracy()))
                 .containsExactly("exact", "estimated", "incomplete");
         assertThat(scrape()).containsEntry("gossamer_calls_observed_seconds_total{accuracy=\"estimated\"}", 2.0);
     }
 
     @Test
     void aStoppedObserverEndsItsSeriesAndLowersNoRate() throws IOException {
-        assertThat(a.add(next(clock).build())).as("an idle host records nothing").isFalse();
+        assertThat(a.add(next(clock).build()))
+                .as("an idle host records nothing")
+                .isFalse();
         assertThat(scrape()).isEmpty();
         CallWindow.Pair.Builder pair = pair("shop@a", "db@b", 40, 1);
         pair.getCountsBuilder().setOpen(3).getWaitsBuilder().addCounts(2);
         a.add(next(clock, pair).build());
         String labels = "{callee=\"db\",callee_node=\"b\",caller=\"shop\",caller_node=\"a\"}";
-        assertThat(scrape()).containsEntry("gossamer_calls_waiting" + labels, 2.0).containsEntry("gossamer_calls_failed_total" + labels, 0.0);
+        assertThat(scrape())
+                .containsEntry("gossamer_calls_waiting" + labels, 2.0)
+                .containsEntry("gossamer_calls_failed_total" + labels, 0.0);
         assertThat(list(MINUTES).getPairs(0).getWaiting()).isEqualTo(2);
 
         clock.advance(Duration.ofMinutes(1).toNanos());
@@ -138,7 +168,8 @@ class NodeCallsTest {
         assertThat(reply.getPairs(0).getPerSecond()).isEqualTo(10);
         assertThat(reply.getPairs(0).hasWaiting()).isFalse();
         assertThat(reply.getUnobservedList()).containsExactly("b");
-        assertThat(String.join("\n", reply.getCoverage().getWarningsList())).contains("has stopped on a.", "not measured on b.", "sudo gossamer init --add-calls");
+        assertThat(String.join("\n", reply.getCoverage().getWarningsList()))
+                .contains("has stopped on a.", "not measured on b.", "sudo gossamer init --add-calls");
 
         a.add(next(clock, pair).build());
         assertThat(scrape()).containsEntry("gossamer_call_duration_seconds_count" + labels, 40.0);
@@ -158,7 +189,11 @@ class NodeCallsTest {
 
         clock.advance(CallLimits.IDLE_MILLIS * 1_000_000);
         a.add(next(clock, pair("crawler@a", "new.example", 1, 1)).build());
-        assertThat(scrape().keySet()).filteredOn(series -> series.startsWith("gossamer_calls_total")).singleElement().asString().contains("new.example");
+        assertThat(scrape().keySet())
+                .filteredOn(series -> series.startsWith("gossamer_calls_total"))
+                .singleElement()
+                .asString()
+                .contains("new.example");
     }
 
     @Test
@@ -167,7 +202,8 @@ class NodeCallsTest {
         for (int i = 1; i <= windows; i++) {
             CallWindow.Pair.Builder pair = pair("shop@a", "db@b", 18, 3);
             pair.getCountsBuilder().setProtocol("postgresql");
-            a.add(next(clock, failing(pair, CallFailures.Kind.ERROR, "53300", "too many clients", 2)).build());
+            a.add(next(clock, failing(pair, CallFailures.Kind.ERROR, "53300", "too many clients", 2))
+                    .build());
             if (i % 15 == 0) {
                 record();
             }
@@ -187,15 +223,28 @@ class NodeCallsTest {
         assertThat(List.of(stats.getCalls(), stats.getFailed())).containsExactly(20L * windows + 20, 2L * windows);
         assertThat(stats.getP50Seconds()).isBetween(0.0025, 0.005);
         assertThat(stats.getProtocolsList()).containsExactly("postgresql");
-        assertThat(stats.getCommonestError()).isEqualTo(CallPairStats.Error.newBuilder().setOutcome("error").setCount(2L * windows).build());
+        assertThat(stats.getCommonestError())
+                .isEqualTo(CallPairStats.Error.newBuilder()
+                        .setOutcome("error")
+                        .setCount(2L * windows)
+                        .build());
         assertThat(restarted.getCoverage().getWarningsList()).contains(CallCoverage.COARSE);
     }
 
     @Test
     void aDamagedWindowBreaksNeitherScrapesNorQueries() throws IOException {
         CallWindow.Pair.Builder pair = pair("a\"\n\\@a", "x".repeat(5_000), -1, 1);
-        pair.getCountsBuilder().setOpen(-1).getLatencyBuilder().setFirstBucket(-7).addCounts(-1).setSumMicros(-1);
-        pair.getCountsBuilder().addFailuresBuilder().setKindValue(99).setCount(-1).setText("y".repeat(5_000));
+        pair.getCountsBuilder()
+                .setOpen(-1)
+                .getLatencyBuilder()
+                .setFirstBucket(-7)
+                .addCounts(-1)
+                .setSumMicros(-1);
+        pair.getCountsBuilder()
+                .addFailuresBuilder()
+                .setKindValue(99)
+                .setCount(-1)
+                .setText("y".repeat(5_000));
         a.add(next(clock, pair).setDurationMillis(-1).build());
         assertThat(scrape().values()).isNotEmpty().allMatch(value -> value >= 0);
         CallPairStats stats = list(MINUTES).getPairs(0);
@@ -205,10 +254,16 @@ class NodeCallsTest {
 
     @Test
     void silentAndOlderNodesAreNamed() {
-        Unreached silent = Unreached.newBuilder().setNode(NodeRef.newBuilder().setName("c")).setReason("it is dead").build();
+        Unreached silent = Unreached.newBuilder()
+                .setNode(NodeRef.newBuilder().setName("c"))
+                .setReason("it is dead")
+                .build();
         CallsReply reply = CallList.of(
                 CallsRequest.getDefaultInstance(),
-                new HostQuery.Replies<>(List.of(), List.of(silent), List.of(NodeRef.newBuilder().setName("d").build())));
+                new HostQuery.Replies<>(
+                        List.of(),
+                        List.of(silent),
+                        List.of(NodeRef.newBuilder().setName("d").build())));
         assertThat(reply.getCoverage().getMissingList())
                 .extracting(QueryCoverage.Missing::getNode, QueryCoverage.Missing::getReason)
                 .containsExactly(tuple("c", "it is dead"), tuple("d", CallFailure.OLDER_VERSION));

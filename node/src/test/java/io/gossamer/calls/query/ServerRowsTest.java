@@ -1,11 +1,11 @@
 package io.gossamer.calls.query;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.gossamer.calls.query.Windows.ask;
 import static io.gossamer.calls.query.Windows.failing;
 import static io.gossamer.calls.query.Windows.last;
 import static io.gossamer.calls.query.Windows.next;
 import static io.gossamer.calls.query.Windows.pair;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
@@ -34,11 +34,17 @@ class ServerRowsTest {
         CallWindow window = next(clock, pairs).build();
         a.add(window);
         b.add(window.toBuilder().clearPairs().build());
-        return new ServerRows(ask(last(HOUR, clock).setCalleesOnly(true), a, b)).addToList(known.build(), List.of(programs.build())).getServicesList();
+        return new ServerRows(ask(last(HOUR, clock).setCalleesOnly(true), a, b))
+                .addToList(known.build(), List.of(programs.build()))
+                .getServicesList();
     }
 
     private void traced(String service, String node) {
-        known.addServicesBuilder().setService(service).setCount(7).addNodes(node).setSlowestTraceId("ab");
+        known.addServicesBuilder()
+                .setService(service)
+                .setCount(7)
+                .addNodes(node)
+                .setSlowestTraceId("ab");
     }
 
     private void logged(String site, String node) {
@@ -62,7 +68,13 @@ class ServerRowsTest {
                 pair("shop@a", "cache@unobserved", 4, 2),
                 failing(pair("shop@a", "pay.example", 0, 0), CallFailures.Kind.REFUSED, "", "", 2));
         assertThat(rows)
-                .extracting(RequestStats::getService, RequestStats::getCount, RequestStats::getErrors, RequestStats::getOutside, RequestStats::getAccuracy, RequestStats::getUntimed)
+                .extracting(
+                        RequestStats::getService,
+                        RequestStats::getCount,
+                        RequestStats::getErrors,
+                        RequestStats::getOutside,
+                        RequestStats::getAccuracy,
+                        RequestStats::getUntimed)
                 .containsExactly(
                         tuple("cache", 4L, 0L, false, "incomplete", false),
                         tuple("db", 20L, 3L, false, "exact", false),
@@ -95,11 +107,15 @@ class ServerRowsTest {
     void aHostWhoseLogIsNotReadHasItsOwnRow() {
         logged("nginx", "a");
         program("nginx", "a").setLogsRequests(true);
-        program("nginx", "b").addLogs("/var/log/nginx/access.log").addBlindSpotsBuilder().setKind("unreadable");
+        program("nginx", "b")
+                .addLogs("/var/log/nginx/access.log")
+                .addBlindSpotsBuilder()
+                .setKind("unreadable");
         assertThat(list(pair("", "nginx@a", 7, 1), pair("", "nginx@b", 3, 1)))
                 .extracting(RequestStats::getService, RequestStats::getCount)
                 .containsExactly(tuple("nginx", 7L), tuple("nginx on b", 3L));
-        ServiceStatsReply one = new ServerRows(ask(last(HOUR, clock).setCalleesOnly(true).setProgram("nginx on b"), a, b))
+        ServiceStatsReply one = new ServerRows(
+                        ask(last(HOUR, clock).setCalleesOnly(true).setProgram("nginx on b"), a, b))
                 .addToService(ServiceStatsReply.getDefaultInstance(), "nginx on b", 60_000);
         assertThat(one.getServices(0).getCount()).isEqualTo(3);
     }
@@ -120,7 +136,8 @@ class ServerRowsTest {
         a.add(next(clock).build());
         clock.advance(Duration.ofMinutes(5).toNanos());
         a.add(next(clock, pair("shop@a", "db@a", 20, 1)).build());
-        ServiceStatsReply reply = new ServerRows(ask(last(HOUR, clock).setCalleesOnly(true).setProgram("db").setStepMillis(60_000), a))
+        ServiceStatsReply reply = new ServerRows(ask(
+                        last(HOUR, clock).setCalleesOnly(true).setProgram("db").setStepMillis(60_000), a))
                 .addToService(ServiceStatsReply.getDefaultInstance(), "db", 60_000);
         assertThat(reply.getSeriesList()).extracting(RequestStats::getPerSecond).containsExactly(5.0, 0.0, 10.0);
         assertThat(reply.getServices(0).getPerSecond()).isEqualTo(5);

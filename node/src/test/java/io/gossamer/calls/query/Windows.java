@@ -1,6 +1,5 @@
 package io.gossamer.calls.query;
 
-
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
@@ -22,33 +21,54 @@ final class Windows {
         CallTotals totals = new CallTotals();
         totals.addSuccesses("", succeeded);
         totals.latency().add((long) (millis * 1000), succeeded);
-        return CallWindow.Pair.newBuilder().setCaller(party(caller)).setCallee(party(callee)).setCounts(totals.build());
+        return CallWindow.Pair.newBuilder()
+                .setCaller(party(caller))
+                .setCallee(party(callee))
+                .setCounts(totals.build());
     }
 
-    static CallWindow.Pair.Builder failing(CallWindow.Pair.Builder pair, CallFailures.Kind kind, String code, String text, int count) {
-        pair.getCountsBuilder().addFailuresBuilder().setKind(kind).setCode(code).setText(text).setCount(count);
+    static CallWindow.Pair.Builder failing(
+            CallWindow.Pair.Builder pair, CallFailures.Kind kind, String code, String text, int count) {
+        pair.getCountsBuilder()
+                .addFailuresBuilder()
+                .setKind(kind)
+                .setCode(code)
+                .setText(text)
+                .setCount(count);
         return pair;
     }
 
     private static CallParty party(String text) {
         String[] parts = text.split("@", -1);
-        return CallParty.newBuilder().setName(parts[0]).setNode(parts.length > 1 ? parts[1] : "").build();
+        return CallParty.newBuilder()
+                .setName(parts[0])
+                .setNode(parts.length > 1 ? parts[1] : "")
+                .build();
     }
 
     /** Moves the clock on by two seconds, and returns the window that ends then. */
     static CallWindow.Builder next(ManualClock clock, CallWindow.Pair.Builder... pairs) {
         clock.advance(Duration.ofSeconds(2).toNanos());
-        CallWindow.Builder window = CallWindow.newBuilder().setAtMillis(clock.wallMillis()).setDurationMillis(2_000).setWatchedShare(1);
+        CallWindow.Builder window = CallWindow.newBuilder()
+                .setAtMillis(clock.wallMillis())
+                .setDurationMillis(2_000)
+                .setWatchedShare(1);
         Stream.of(pairs).forEach(window::addPairs);
         return window;
     }
 
     static LocalCallsRequest.Builder last(Duration length, ManualClock clock) {
-        return LocalCallsRequest.newBuilder().setFromMillis(clock.wallMillis() - length.toMillis()).setToMillis(clock.wallMillis() + 60_000);
+        return LocalCallsRequest.newBuilder()
+                .setFromMillis(clock.wallMillis() - length.toMillis())
+                .setToMillis(clock.wallMillis() + 60_000);
     }
 
     static HostQuery.Replies<LocalCallsReply> ask(LocalCallsRequest.Builder request, NodeCalls... nodes) {
         return new HostQuery.Replies<>(
-                Stream.of(nodes).map(node -> node.answer(request.build(), UnaryOperator.identity())).toList(), List.of(), List.of());
+                Stream.of(nodes)
+                        .map(node -> node.answer(request.build(), UnaryOperator.identity()))
+                        .toList(),
+                List.of(),
+                List.of());
     }
 }
