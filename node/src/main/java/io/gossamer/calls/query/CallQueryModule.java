@@ -10,6 +10,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
+import io.gossamer.inventory.MoreServices;
 import io.gossamer.inventory.ProgramDirectory;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.promql.model.SeriesSource;
@@ -24,7 +25,9 @@ import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -97,10 +100,10 @@ public final class CallQueryModule implements NodeModule {
                 .thenCompose(replies -> readers.submit(() -> CallList.of(request, replies)));
     }
 
-    /** Starts to ask for the servers that only packets show. The result waits for them, and adds them to the reply about spans and logs. */
-    public UnaryOperator<ServiceStatsReply> services(ServiceStatsRequest request) {
+    /** Starts to ask for the servers that only packets show. */
+    public MoreServices services(ServiceStatsRequest request) {
         if (!(request.getEnvironment() + request.getNamespace() + request.getVersion() + request.getZone()).isEmpty()) {
-            return UnaryOperator.identity(); // packets name no deployment
+            return MoreServices.NONE; // packets name no deployment
         }
         TimeRange range = TimeRange.of(
                 request.getStart(),
@@ -115,15 +118,18 @@ public final class CallQueryModule implements NodeModule {
                         .setStepMillis(stepMillis)
                         .build())
                 .thenApply(ServerRows::new);
-        return reply -> {
+        return (reply, logWriters) -> {
             ServerRows servers = asked.join();
             return servers.isEmpty()
                     ? reply
-                    : service.isEmpty() ? addToList(servers, reply) : servers.addToService(reply, service, stepMillis);
+                    : service.isEmpty()
+                            ? addToList(servers, reply, logWriters)
+                            : servers.addToService(reply, service, stepMillis);
         };
     }
 
-    private ServiceStatsReply addToList(ServerRows servers, ServiceStatsReply reply) {
+    private ServiceStatsReply addToList(
+            ServerRows servers, ServiceStatsReply reply, Map<String, Set<String>> logWriters) {
         Optional<List<HostPrograms>> hosts = reply.getServicesCount() == 0
                 ? Optional.of(List.of())
                 : programs.map()
@@ -131,7 +137,7 @@ public final class CallQueryModule implements NodeModule {
                         .orTimeout(PROGRAMS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .exceptionally(failure -> Optional.empty())
                         .join();
-        ServiceStatsReply.Builder listed = servers.addToList(reply, hosts.orElse(List.of()));
+        ServiceStatsReply.Builder listed = servers.addToList(reply, hosts.orElse(List.of()), logWriters);
         if (hosts.isEmpty()) {
             listed.getCoverageBuilder()
                     .addWarnings("The programs could not be listed in time, so a server may appear under two names.");

@@ -20,7 +20,11 @@ final class CountedServers {
 
     private final Set<String> nodesWithRequests = new HashSet<>();
 
-    CountedServers(List<RequestStats> rows, List<HostPrograms> hosts) {
+    /** The nodes of each program whose log the rows count. Unlike the list of programs, it has those that are gone. */
+    private final Map<String, Set<String>> logWriters;
+
+    CountedServers(List<RequestStats> rows, List<HostPrograms> hosts, Map<String, Set<String>> logWriters) {
+        this.logWriters = logWriters;
         for (RequestStats row : rows) {
             services.put(row.getService().toLowerCase(Locale.ROOT), row);
             nodesWithRequests.addAll(row.getNodesList());
@@ -42,6 +46,9 @@ final class CountedServers {
     boolean includes(String name, String node) {
         RequestStats namesake = services.get(name.toLowerCase(Locale.ROOT));
         if (namesake != null && (hasSpans(namesake) || namesake.getNodesList().contains(node))) {
+            return true;
+        }
+        if (logWriters.getOrDefault(name, Set.of()).contains(node)) {
             return true;
         }
         if (node.isEmpty()) {

@@ -42,8 +42,9 @@ final class ServerRows {
     }
 
     /** Lists each server that is not counted yet. If some of its name are, the others are listed by host. */
-    ServiceStatsReply.Builder addToList(ServiceStatsReply reply, List<HostPrograms> hosts) {
-        CountedServers counted = new CountedServers(reply.getServicesList(), hosts);
+    ServiceStatsReply.Builder addToList(
+            ServiceStatsReply reply, List<HostPrograms> hosts, Map<String, Set<String>> logWriters) {
+        CountedServers counted = new CountedServers(reply.getServicesList(), hosts, logWriters);
         Set<CallPair> callees = new HashSet<>();
         forEachPair((node, step, pair, seconds) -> callees.add(CallPair.of(pair)));
         Set<String> split = new HashSet<>();

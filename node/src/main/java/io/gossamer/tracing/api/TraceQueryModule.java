@@ -12,6 +12,7 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.hosts.HostEvidence;
+import io.gossamer.inventory.MoreServices;
 import io.gossamer.inventory.ProgramDirectory;
 import io.gossamer.inventory.ProgramMap;
 import io.gossamer.mirror.MirrorModule;
@@ -41,15 +42,17 @@ import io.gossamer.tracing.query.TraceQlQueries;
 import io.gossamer.tracing.query.TraceQueries;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** Answers queries about traces and application metrics. Its threads start with the first query and end when idle. */
 public final class TraceQueryModule implements NodeModule {
@@ -58,8 +61,7 @@ public final class TraceQueryModule implements NodeModule {
     private final TelemetryModule telemetry;
     private final InstrumentModule instruments;
     private volatile Optional<ProgramDirectory> programs = Optional.empty();
-    private volatile Function<ServiceStatsRequest, UnaryOperator<ServiceStatsReply>> moreServices =
-            request -> UnaryOperator.identity();
+    private volatile Function<ServiceStatsRequest, MoreServices> moreServices = request -> MoreServices.NONE;
     private final LocalShard shard;
     private final CopyShards copies;
     private final TraceQueries queries;
@@ -127,14 +129,18 @@ public final class TraceQueryModule implements NodeModule {
         programs = Optional.of(directory);
     }
 
-    /** Lets the list of services show servers without spans or logs. The function starts a query, and returns what waits for it and adds its rows. */
-    public void addServicesFrom(Function<ServiceStatsRequest, UnaryOperator<ServiceStatsReply>> source) {
+    /** Lets the list of services show servers without spans or logs. The function must not block. */
+    public void addServicesFrom(Function<ServiceStatsRequest, MoreServices> source) {
         moreServices = source;
     }
 
     private ServiceStatsReply services(ServiceStatsRequest request) {
-        UnaryOperator<ServiceStatsReply> more = moreServices.apply(request);
-        return more.apply(queries.serviceStats(request));
+        MoreServices more = moreServices.apply(request);
+        Map<String, Set<String>> logWriters = new HashMap<>();
+        ServiceStatsReply reply = queries.serviceStats(request, (program, node) -> logWriters
+                .computeIfAbsent(program, first -> new HashSet<>())
+                .add(node));
+        return more.addTo(reply, logWriters);
     }
 
     /** Sockets describe the present and have no resource attributes, so past ranges and filtered maps show spans alone. */

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Count, errors and latency of a group of spans, with example traces. Tallies merge exactly; quantiles are within about 3%. */
 public final class RequestTally {
+    private static final int PROGRAMS_MAX = 16;
+
     private final Set<String> hosts = new TreeSet<>();
+    private Set<String> programs = Set.of();
     private String lastHost = "";
     private long[] bins = {};
     private int firstBin;
@@ -38,6 +41,7 @@ public final class RequestTally {
         tally.slowest = row.getSlowestTraceId().isEmpty() ? null : TraceId.of(row.getSlowestTraceId());
         tally.failed = row.getErrorTraceId().isEmpty() ? null : TraceId.of(row.getErrorTraceId());
         tally.hosts.addAll(row.getNodesList());
+        row.getProgramsList().forEach(tally::addProgram);
         return tally;
     }
 
@@ -49,7 +53,8 @@ public final class RequestTally {
                 .setMaxNanos(maxNanos)
                 .setSlowestTraceId(slowest == null ? ByteString.EMPTY : slowest.bytes())
                 .setErrorTraceId(failed == null ? ByteString.EMPTY : failed.bytes())
-                .addAllNodes(hosts);
+                .addAllNodes(hosts)
+                .addAllPrograms(programs);
         for (long spans : bins) {
             row.addBins(spans);
         }
@@ -77,7 +82,15 @@ public final class RequestTally {
         }
     }
 
+    private void addProgram(String program) {
+        if (!program.isEmpty() && !programs.contains(program) && programs.size() < PROGRAMS_MAX) {
+            programs = new TreeSet<>(programs);
+            programs.add(program);
+        }
+    }
+
     void add(LoggedRequest request) {
+        addProgram(request.program());
         errors += request.failed() ? 1 : 0;
         if (request.millis().isEmpty()) {
             untimed++;
@@ -122,6 +135,7 @@ public final class RequestTally {
         count += other.count;
         errors += other.errors;
         hosts.addAll(other.hosts);
+        other.programs.forEach(this::addProgram);
         if (other.failed != null) {
             noteFailed(other.failed);
         }
@@ -186,6 +200,11 @@ public final class RequestTally {
 
     Set<String> hosts() {
         return hosts;
+    }
+
+    /** Those that logged its requests. */
+    Set<String> programs() {
+        return programs;
     }
 
     private double quantileSeconds(double share) {

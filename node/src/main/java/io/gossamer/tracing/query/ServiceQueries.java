@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,8 +71,17 @@ public final class ServiceQueries {
                 .addAllRemoteServices(LocalShard.sortedNames(all.getRemoteServicesList().stream()));
     }
 
-    /** Few spans are joined by id, which merges repeats and parts wherever they are stored. More are counted from summaries. */
     ServiceStatsReply.Builder stats(QueryRun run, ServiceStatsRequest request, TimeRange range, long nowNanos) {
+        return stats(run, request, range, nowNanos, (program, node) -> {});
+    }
+
+    /** Few spans are joined by id, which merges repeats and parts wherever they are stored. More are counted from summaries. */
+    ServiceStatsReply.Builder stats(
+            QueryRun run,
+            ServiceStatsRequest request,
+            TimeRange range,
+            long nowNanos,
+            BiConsumer<String, String> logWriters) {
         ServiceStatsReply.Builder reply = ServiceStatsReply.newBuilder();
         Deployment filter = filter(request);
         SpanCounts counts = count(run, range, filter);
@@ -90,6 +100,8 @@ public final class ServiceQueries {
             }
             if (!counts.logged.isEmpty()) {
                 totals.askLogged(run, counts.logged.keySet(), counts.withLogged());
+                totals.rows.values().forEach(tally -> tally.programs()
+                        .forEach(program -> tally.hosts().forEach(node -> logWriters.accept(program, node))));
             }
             // Rates leave out the future and the time before the mesh's first span in the range.
             long to = Math.min(nowNanos, range.endMinute() * TimeRange.MINUTE_NANOS);

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -250,8 +251,13 @@ public final class TraceQueries implements StoreQueries {
     }
 
     public ServiceStatsReply serviceStats(ServiceStatsRequest request) {
+        return serviceStats(request, (program, node) -> {});
+    }
+
+    /** @param logWriters gets the name and node of each program whose access log was counted */
+    public ServiceStatsReply serviceStats(ServiceStatsRequest request, BiConsumer<String, String> logWriters) {
         TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
-        return run(run -> services.stats(run, request, range, wallMillis.getAsLong() * 1_000_000)
+        return run(run -> services.stats(run, request, range, wallMillis.getAsLong() * 1_000_000, logWriters)
                 .setCoverage(run.coverage())
                 .build());
     }

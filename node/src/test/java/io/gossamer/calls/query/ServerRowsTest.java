@@ -19,6 +19,8 @@ import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.time.ManualClock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class ServerRowsTest {
@@ -35,7 +37,7 @@ class ServerRowsTest {
         a.add(window);
         b.add(window.toBuilder().clearPairs().build());
         return new ServerRows(ask(last(HOUR, clock).setCalleesOnly(true), a, b))
-                .addToList(known.build(), List.of(programs.build()))
+                .addToList(known.build(), List.of(programs.build()), Map.of("HAProxy", Set.of("a")))
                 .getServicesList();
     }
 
@@ -95,6 +97,7 @@ class ServerRowsTest {
         assertThat(list(
                         pair("", "nginx@a", 1, 1),
                         pair("", "Apache@a", 1, 1),
+                        pair("", "HAProxy@a", 1, 1),
                         pair("", "Caddy@b", 1, 1),
                         pair("Caddy@b", "java@b", 1, 1),
                         pair("Caddy@b", "java@former", 1, 1),

@@ -21,7 +21,8 @@ class LoggedTotalsTest {
             try (TraceStore store = TraceStore.open(directory, StoreLimits.DEFAULT, () -> now)) {
                 LoggedTotals totals = new LoggedTotals();
                 totals.add(
-                        List.of(new LoggedRequest("shop", "", "GET /", millis.isEmpty() ? 500 : 200, millis, "", "")),
+                        List.of(new LoggedRequest(
+                                "shop", "nginx", "GET /", millis.isEmpty() ? 500 : 200, millis, "", "")),
                         now);
                 totals.save(store, now, Duration.ofDays(1));
             }
@@ -32,6 +33,8 @@ class LoggedTotalsTest {
                     .describe(60);
             assertThat(List.of(stats.getCount(), stats.getErrors())).containsExactly(2L, 1L);
             assertThat(stats.getP50Seconds()).isEqualTo(0.25);
+            assertThat(LoggedTotals.read(store, now / 60_000).get(0).getProgramsList())
+                    .containsExactly("nginx");
             new LoggedTotals().save(store, now + Duration.ofDays(2).toMillis(), Duration.ofDays(1));
             assertThat(store.state("request")).isEmpty();
         }
