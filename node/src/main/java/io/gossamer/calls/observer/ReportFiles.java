@@ -23,7 +23,7 @@ public record ReportFiles(Path directory) {
     private static final int KEPT = 8;
     private static final int BYTES_MAX = 16 << 20;
 
-    void write(CallReport report) throws IOException {
+    public void write(CallReport report) throws IOException {
         Path partial = directory.resolve("report.partial");
         try (OutputStream output = Files.newOutputStream(partial)) {
             report.writeTo(output);

@@ -12,12 +12,14 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.hosts.HostEvidence;
+import io.gossamer.inventory.MoreServices;
 import io.gossamer.inventory.ProgramDirectory;
 import io.gossamer.inventory.ProgramMap;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Member;
 import io.gossamer.network.bandwidth.InstrumentModule;
 import io.gossamer.proto.ServiceDependenciesReply;
+import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.TraceLinksGrpc;
@@ -40,9 +42,12 @@ import io.gossamer.tracing.query.TraceQlQueries;
 import io.gossamer.tracing.query.TraceQueries;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -56,6 +61,7 @@ public final class TraceQueryModule implements NodeModule {
     private final TelemetryModule telemetry;
     private final InstrumentModule instruments;
     private volatile Optional<ProgramDirectory> programs = Optional.empty();
+    private volatile Function<ServiceStatsRequest, MoreServices> moreServices = request -> MoreServices.NONE;
     private final LocalShard shard;
     private final CopyShards copies;
     private final TraceQueries queries;
@@ -123,6 +129,20 @@ public final class TraceQueryModule implements NodeModule {
         programs = Optional.of(directory);
     }
 
+    /** Lets the list of services show servers without spans or logs. The function must not block. */
+    public void addServicesFrom(Function<ServiceStatsRequest, MoreServices> source) {
+        moreServices = source;
+    }
+
+    private ServiceStatsReply services(ServiceStatsRequest request) {
+        MoreServices more = moreServices.apply(request);
+        Map<String, Set<String>> logWriters = new HashMap<>();
+        ServiceStatsReply reply = queries.serviceStats(request, (program, node) -> logWriters
+                .computeIfAbsent(program, first -> new HashSet<>())
+                .add(node));
+        return more.addTo(reply, logWriters);
+    }
+
     /** Sockets describe the present and have no resource attributes, so past ranges and filtered maps show spans alone. */
     private ServiceDependenciesReply dependencies(ServiceStatsRequest request) {
         long now = context.clock().wallMillis();
@@ -148,7 +168,7 @@ public final class TraceQueryModule implements NodeModule {
         routes.add("trace", TraceQueryGrpc.getGetTraceMethod(), queries::getTrace);
         routes.addSpanScan("traces", TraceQueryGrpc.getSearchTracesMethod(), queries::searchTraces);
         routes.add("service-names", TraceQueryGrpc.getServiceNamesMethod(), queries::serviceNames);
-        routes.add("services", TraceQueryGrpc.getServiceStatsMethod(), queries::serviceStats);
+        routes.add("services", TraceQueryGrpc.getServiceStatsMethod(), this::services);
         routes.add("dependencies", TraceQueryGrpc.getServiceDependenciesMethod(), this::dependencies);
         routes.add("link-impact", TraceQueryGrpc.getLinkImpactMethod(), queries::linkImpact);
         routes.add(
