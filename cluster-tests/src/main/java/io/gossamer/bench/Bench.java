@@ -9,6 +9,7 @@ import io.gossamer.bench.analysis.RttSeriesBench;
 import io.gossamer.bench.analysis.VirtualLabBench;
 import io.gossamer.bench.blame.BlameBench;
 import io.gossamer.bench.daemon.AgedBench;
+import io.gossamer.bench.daemon.CallsHelperBench;
 import io.gossamer.bench.daemon.ConnectBench;
 import io.gossamer.bench.daemon.DepartureBench;
 import io.gossamer.bench.daemon.DockerHelperBench;
@@ -122,6 +123,7 @@ public final class Bench {
         all.put("host-logs", HostWatchBench::logs);
         all.put("kubernetes", KubernetesBench::run);
         all.put("docker-helper", DockerHelperBench::run);
+        all.put("calls-helper", CallsHelperBench::run);
         all.put("long-life", LongLifeBench::run);
         all.put("aged", AgedBench::run);
         all.put("log-search", LogSearchBench::run);

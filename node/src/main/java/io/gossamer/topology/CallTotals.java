@@ -1,7 +1,11 @@
 package io.gossamer.topology;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.WireFormat;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -126,10 +130,7 @@ public final class CallTotals {
     public CallCounts build() {
         CallCounts.Builder built = counts.clone();
         operations.forEach((name, count) -> built.putOperations(name, count[0]));
-        List<CallFailures.Builder> sorted = new ArrayList<>(failures.values());
-        sorted.sort(Comparator.comparingInt((CallFailures.Builder each) -> -each.getCount())
-                .thenComparing(each -> each.getKindValue() + each.getCode() + each.getOperation()));
-        sorted.forEach(built::addFailures);
+        sortedFailures().forEach(built::addFailures);
         if (latency.count() > 0) {
             built.setLatency(latency.toProto());
         }
@@ -143,5 +144,63 @@ public final class CallTotals {
             }
         }
         return built.build();
+    }
+
+    private List<CallFailures.Builder> sortedFailures() {
+        List<CallFailures.Builder> sorted = new ArrayList<>(failures.values());
+        sorted.sort(Comparator.comparingInt((CallFailures.Builder each) -> -each.getCount())
+                .thenComparing(each -> each.getKindValue() + each.getCode() + each.getOperation()));
+        return sorted;
+    }
+
+    /** What {@link #build} gives, encoded. The message's map would make the observer load protobuf's descriptors, which take megabytes. */
+    public ByteString toByteString() {
+        ByteString.Output bytes = ByteString.newOutput();
+        CodedOutputStream output = CodedOutputStream.newInstance(bytes, 256);
+        try {
+            writeNumbers(output);
+            for (Map.Entry<String, int[]> each : operations.entrySet()) {
+                output.writeTag(CallCounts.OPERATIONS_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
+                output.writeUInt32NoTag(CodedOutputStream.computeStringSize(1, each.getKey()) + CodedOutputStream.computeUInt32Size(2, each.getValue()[0]));
+                output.writeString(1, each.getKey());
+                output.writeUInt32(2, each.getValue()[0]);
+            }
+            for (CallFailures.Builder each : sortedFailures()) {
+                output.writeMessage(CallCounts.FAILURES_FIELD_NUMBER, each.build());
+            }
+            write(output, CallCounts.LATENCY_FIELD_NUMBER, latency);
+            write(output, CallCounts.WAITS_FIELD_NUMBER, waits);
+            if (write(output, CallCounts.LIVES_FIELD_NUMBER, lives)) {
+                for (int count : closedAfterTurns) {
+                    output.writeUInt32(CallCounts.CLOSED_AFTER_TURNS_FIELD_NUMBER, count);
+                }
+            }
+            output.flush();
+        } catch (IOException impossible) {
+            throw new AssertionError("writing to memory cannot fail", impossible);
+        }
+        return bytes.toByteString();
+    }
+
+    private void writeNumbers(CodedOutputStream output) throws IOException {
+        output.writeString(CallCounts.PROTOCOL_FIELD_NUMBER, counts.getProtocol());
+        output.writeUInt32(CallCounts.OPENED_FIELD_NUMBER, counts.getOpened());
+        output.writeUInt32(CallCounts.SUCCEEDED_FIELD_NUMBER, counts.getSucceeded());
+        output.writeUInt32(CallCounts.ONE_WAY_FIELD_NUMBER, counts.getOneWay());
+        output.writeUInt32(CallCounts.CLOSED_BY_SERVER_FIELD_NUMBER, counts.getClosedByServer());
+        output.writeUInt64(CallCounts.SENT_BYTES_FIELD_NUMBER, counts.getSentBytes());
+        output.writeUInt64(CallCounts.RECEIVED_BYTES_FIELD_NUMBER, counts.getReceivedBytes());
+        output.writeUInt32(CallCounts.OPEN_FIELD_NUMBER, counts.getOpen());
+        output.writeUInt32(CallCounts.UNACKNOWLEDGED_FIELD_NUMBER, counts.getUnacknowledged());
+        output.writeUInt32(CallCounts.POLLING_FIELD_NUMBER, counts.getPolling());
+    }
+
+    /** Returns whether there were any. */
+    private static boolean write(CodedOutputStream output, int field, Latencies durations) throws IOException {
+        boolean any = durations.count() > 0;
+        if (any) {
+            output.writeMessage(field, durations.toProto());
+        }
+        return any;
     }
 }

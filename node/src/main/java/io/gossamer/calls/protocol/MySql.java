@@ -9,6 +9,7 @@ final class MySql implements Recogniser {
     /** A packet begins with its length in three bytes, and its number within the command. */
     private static final int HEADER = 4;
 
+    private static final int CUT = -1;
     private static final int QUIT = 0x01;
     private static final int QUERY = 0x03;
     private static final int PING = 0x0e;
@@ -132,7 +133,7 @@ final class MySql implements Recogniser {
         }
         int type = data.u8(at + HEADER);
         switch (type) {
-            case QUIT, SEND_LONG_DATA, CLOSE -> {
+            case CUT, QUIT, SEND_LONG_DATA, CLOSE -> {
                 return false;
             }
             case QUERY -> turn.addCall(verb(data, at));

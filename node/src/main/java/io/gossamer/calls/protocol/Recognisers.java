@@ -17,6 +17,12 @@ public final class Recognisers {
 
     private Recognisers() {}
 
+    /** The request for TLS may have been missed, so a client's TLS record takes the connection over. */
+    public static Recogniser orTls(Recogniser present, Segment request) {
+        Recogniser tls = present.isOpaque() ? null : Tls.detect(request, true, false);
+        return tls == null ? present : tls;
+    }
+
     public static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
         for (Detector detector : ALL) {
             Recogniser found = detector.detect(data, fromClient, opening);

@@ -57,7 +57,7 @@ final class Tls implements Recogniser {
         if (!fromClient || !isRecord(data, 0)) {
             return null;
         }
-        if (data.u8(0) == HANDSHAKE && data.u8(HEADER) == 1) {
+        if (data.u8(0) == HANDSHAKE && data.u8(HEADER) == 1 && data.u8(HEADER + 1) <= 0) {
             return new Tls(Stage.HELLO);
         }
         boolean whole = end(data, 0) == data.length() || isRecord(data, end(data, 0));

@@ -14,6 +14,9 @@ final class Connection {
     /** A packet whose numbers are further off than this is not of this connection. */
     private static final int DISTANCE_MAX = 1 << 30;
 
+    /** So many bytes may be seen before the SYN that they follow. */
+    private static final int OVERTAKING_MAX = 1 << 16;
+
     private enum State {
         CONNECTING,
         /** It has been counted as a failure, but may still open. */
@@ -95,7 +98,9 @@ final class Connection {
 
     /** Whether a SYN is the one that opened it, and not that of a new connection between the same ports. */
     boolean beganWith(Packet syn) {
-        return isNew && syn.sequence == synSequence;
+        int ahead = clientNext - syn.sequence;
+        boolean overtaken = ahead > 0 && ahead < OVERTAKING_MAX && syn.micros - startMicros < WireLimits.SHORT_LIFE;
+        return isNew ? syn.sequence == synSequence : overtaken;
     }
 
     boolean isConnecting() {

@@ -140,7 +140,7 @@ public final class ConnectionTable {
         lookups.forgetWaits();
     }
 
-    /** Adds the rows of the window that ends now. All earlier packets must have been added. */
+    /** Adds the rows of the window that ends now. All earlier packets must have been added. Their counts show only once the report has been written and parsed. */
     public void endWindow(long nowMicros, CallReport.Builder report) {
         long idleMicros =
                 4L * paths.size() > 3L * WireLimits.CONNECTIONS_MAX ? WireLimits.IDLE_WHEN_FULL : WireLimits.IDLE;

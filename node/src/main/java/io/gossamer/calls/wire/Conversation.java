@@ -178,8 +178,10 @@ final class Conversation implements Turn {
     private @Nullable Recogniser recogniser(Segment data, boolean fromClient, boolean first) {
         if (recogniser == null && data.isFirst() && (++bursts <= DETECTIONS || bursts / 2 % DETECTIONS == 0)) {
             recogniser = Recognisers.detect(data, fromClient, first && connection.isNew());
-            protocol = recogniser == null ? protocol : recogniser.protocol();
+        } else if (recogniser != null && fromClient) {
+            recogniser = Recognisers.orTls(recogniser, data);
         }
+        protocol = recogniser == null ? protocol : recogniser.protocol();
         return recogniser;
     }
 

@@ -1,5 +1,6 @@
 package io.gossamer.calls.wire;
 
+import com.google.protobuf.UnknownFieldSet;
 import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.proto.CallReport;
 import io.gossamer.topology.CallTotals;
@@ -7,6 +8,7 @@ import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +19,26 @@ final class Rows {
             @Nullable HostAddress client,
             CallReport.@Nullable Owner owner,
             Endpoint server,
-            @Nullable Endpoint backend) {}
+            @Nullable Endpoint backend) {
+        // The message's own methods would load protobuf's descriptors.
+        @Override
+        public boolean equals(Object object) {
+            return object instanceof Key other
+                    && Objects.equals(client, other.client)
+                    && server.equals(other.server)
+                    && Objects.equals(backend, other.backend)
+                    && (owner == null || other.owner == null ? (owner == null) == (other.owner == null) : isSame(owner, other.owner));
+        }
+
+        private static boolean isSame(CallReport.Owner one, CallReport.Owner other) {
+            return one.getUid() == other.getUid() && one.getCgroup() == other.getCgroup() && one.getInode() == other.getInode();
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * Objects.hashCode(client) + server.hashCode()) + Objects.hashCode(backend) + (owner == null ? 0 : Long.hashCode(owner.getInode()));
+        }
+    }
 
     private record Quoted(CallTotals row, String code, String operation) {}
 
@@ -105,7 +126,7 @@ final class Rows {
                     .setServer(text(key.server().address()))
                     .setPort(key.server().port())
                     .setServerName(servers.nameOf(key.server().address()))
-                    .setCounts(totals.build());
+                    .setUnknownFields(asCounts(totals));
             if (key.owner() != null) {
                 row.setOwner(key.owner());
             }
@@ -122,6 +143,15 @@ final class Rows {
         unknownServers = 0;
         incomplete = false;
         window++;
+    }
+
+    /** Whoever parses the row finds these bytes as its counts. See {@link CallTotals#toByteString}. */
+    private static UnknownFieldSet asCounts(CallTotals totals) {
+        return UnknownFieldSet.newBuilder()
+                .addField(
+                        CallReport.Row.COUNTS_FIELD_NUMBER,
+                        UnknownFieldSet.Field.newBuilder().addLengthDelimited(totals.toByteString()).build())
+                .build();
     }
 
     private static String text(HostAddress address) {

@@ -49,6 +49,9 @@ class BadPacketsTest {
                 } catch (RuntimeException defect) {
                     throw new AssertionError(run, defect);
                 }
+                if (!frames.isEmpty() && isSyn(frames.get(frames.size() - 1))) {
+                    network.table.doubtWaits(); // only the kernel's count of drops tells this from a connect without an answer
+                }
                 network.pass(2_000);
                 CallCounts counts = network.counts();
                 softly.check(() -> check.accept(run, counts));
@@ -58,6 +61,10 @@ class BadPacketsTest {
             }
         }
         softly.assertAll();
+    }
+
+    private static boolean isSyn(Frame frame) {
+        return frame.bytes().length > 33 && frame.bytes()[33] == Packet.SYN;
     }
 
     private static void assertNoFailure(String run, CallCounts counts) {

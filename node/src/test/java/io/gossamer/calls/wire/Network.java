@@ -1,5 +1,6 @@
 package io.gossamer.calls.wire;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallReport;
@@ -138,9 +139,13 @@ public final class Network {
     /** Lets two seconds pass, and ends the window. */
     public CallReport window() {
         pass(2_000);
-        CallReport report = endWindow();
-        reports.add(report);
-        return report;
+        try {
+            CallReport report = CallReport.parseFrom(endWindow().toByteString());
+            reports.add(report);
+            return report;
+        } catch (InvalidProtocolBufferException invalid) {
+            throw new AssertionError(invalid);
+        }
     }
 
     CallReport endWindow() {

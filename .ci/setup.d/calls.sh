@@ -1,0 +1,3 @@
+# shellcheck shell=bash
+# The servers and clients with which CallAgreementIT compares the observer of calls.
+apt_install nftables postgresql redis-server nginx-light wrk dnsmasq-base bind9-dnsutils
