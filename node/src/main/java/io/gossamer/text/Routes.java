@@ -49,7 +49,11 @@ public final class Routes {
 
     /** The method and the path without its ids. It may still hold a name, until {@link #of(String, boolean)} has accepted it. */
     public static String pattern(String method, String path) {
-        return fold(new StringBuilder(METHODS.contains(method) ? method : "HTTP").append(' '), path);
+        return fold(
+                new StringBuilder(64)
+                        .append(METHODS.contains(method) ? method : "HTTP")
+                        .append(' '),
+                path);
     }
 
     /** The route that stands for a pattern which has none of its own. */
@@ -112,8 +116,9 @@ public final class Routes {
     }
 
     private static String fold(StringBuilder route, String path) {
-        String type = path.substring(path.lastIndexOf('.') + 1);
-        if (ASSETS.contains(type)) {
+        int dot = path.lastIndexOf('.');
+        String type = dot < 0 ? "" : path.substring(dot + 1);
+        if (dot >= 0 && ASSETS.contains(type)) {
             return route.append("/*.").append(type).toString();
         }
         int segments = 0;

@@ -161,7 +161,8 @@ public final class CallTotals {
             writeNumbers(output);
             for (Map.Entry<String, int[]> each : operations.entrySet()) {
                 output.writeTag(CallCounts.OPERATIONS_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
-                output.writeUInt32NoTag(CodedOutputStream.computeStringSize(1, each.getKey()) + CodedOutputStream.computeUInt32Size(2, each.getValue()[0]));
+                output.writeUInt32NoTag(CodedOutputStream.computeStringSize(1, each.getKey())
+                        + CodedOutputStream.computeUInt32Size(2, each.getValue()[0]));
                 output.writeString(1, each.getKey());
                 output.writeUInt32(2, each.getValue()[0]);
             }

@@ -13,14 +13,23 @@ class CallTotalsEncodingTest {
     void theBytesHoldEveryField() throws Exception {
         CallTotals totals = new CallTotals();
         assertThat(CallCounts.parseFrom(totals.toByteString())).isEqualTo(totals.build());
-        totals.numbers().setProtocol("http").setOpened(1).setOneWay(2).setSentBytes(1L << 40).setReceivedBytes(4).setOpen(5).setUnacknowledged(6).setPolling(7);
+        totals.numbers()
+                .setProtocol("http")
+                .setOpened(1)
+                .setOneWay(2)
+                .setSentBytes(1L << 40)
+                .setReceivedBytes(4)
+                .setOpen(5)
+                .setUnacknowledged(6)
+                .setPolling(7);
         totals.addSuccesses("GET /café", 300);
         totals.addFailures(CallFailures.Kind.ERROR, "503", "…", "GET /", 8);
         totals.addClosed(9_000, 2, true);
         totals.latency().add(10_000, 3);
         totals.waits().add(11_000, 4);
 
-        assertThat(totals.build().getAllFields()).hasSameSizeAs(CallCounts.getDescriptor().getFields());
+        assertThat(totals.build().getAllFields())
+                .hasSameSizeAs(CallCounts.getDescriptor().getFields());
         assertThat(CallCounts.parseFrom(totals.toByteString())).isEqualTo(totals.build());
     }
 }

@@ -74,14 +74,20 @@ public final class CallsHelperBench {
         figures.put("calls_per_second", calls / seconds);
         double watched = figures.put(
                 "watched_share",
-                reports.stream().skip(first).mapToDouble(CallReport::getWatchedShare).average().orElseThrow());
+                reports.stream()
+                        .skip(first)
+                        .mapToDouble(CallReport::getWatchedShare)
+                        .average()
+                        .orElseThrow());
         figures.atMost("core_percent_at_10000_calls", 100 * cpu * CALLS_PER_SECOND / (calls * watched), 3);
 
         cpuBefore = cpuSeconds();
+        long began = System.nanoTime();
         for (int window = 0; window < seconds / 2; window++) {
             host.awaitReports(1);
         }
-        figures.atMost("idle_core_percent", 100 * (cpuSeconds() - cpuBefore) / (seconds / 2 * 2.0), 0.3);
+        figures.atMost(
+                "idle_core_percent", 100 * (cpuSeconds() - cpuBefore) / ((System.nanoTime() - began) / 1e9), 0.3);
 
         measureLoss("redis", REDIS, rounds);
         measureLoss("bulk", BULK, rounds);
@@ -104,7 +110,8 @@ public final class CallsHelperBench {
     }
 
     private double cpuSeconds() throws IOException {
-        return Double.parseDouble(host.sh("cat " + process + "/task/*/schedstat | awk '{sum += $1} END {print sum / 1e9}'"));
+        return Double.parseDouble(
+                host.sh("cat " + process + "/task/*/schedstat | awk '{sum += $1} END {print sum / 1e9}'"));
     }
 
     /** The same load runs in turn on the host's loopback, and on the container's, which is not observed. */

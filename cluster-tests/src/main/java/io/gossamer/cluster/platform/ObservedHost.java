@@ -122,7 +122,8 @@ public final class ObservedHost implements AutoCloseable {
         commands.write("cd " + home + "; timeout --foreground 90 sh -e script </dev/null >output 2>&1; echo $?\n");
         commands.flush();
         String status = statuses.readLine();
-        String output = Files.exists(directory.resolve("output")) ? read("output").strip() : "";
+        String output =
+                Files.exists(directory.resolve("output")) ? read("output").strip() : "";
         if (!"0".equals(status)) {
             throw new IOException("status " + status + " of\n" + script + "\n" + output);
         }
@@ -140,8 +141,10 @@ public final class ObservedHost implements AutoCloseable {
 
     /** Returns its process id, once it has written a report. It prints to {@code observer.log}. */
     public String startObserver(String options) throws IOException {
-        String pid = sh("JAVA_HOME=$PWD/java " + AS_NOBODY + " --inh-caps +net_raw --ambient-caps +net_raw --bounding-set -all,+net_raw"
-                + " gossamer/bin/gossamer calls-helper --directory reports " + options + " >observer.log 2>&1 & echo $!");
+        String pid = sh("JAVA_HOME=$PWD/java " + AS_NOBODY
+                + " --inh-caps +net_raw --ambient-caps +net_raw --bounding-set -all,+net_raw"
+                + " gossamer/bin/gossamer calls-helper --directory reports " + options
+                + " >observer.log 2>&1 & echo $!");
         awaitReports(1);
         return pid;
     }

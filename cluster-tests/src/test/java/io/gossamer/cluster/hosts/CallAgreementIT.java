@@ -97,7 +97,9 @@ class CallAgreementIT {
     /** @param backend empty unless the port is published */
     private record Route(String address, String backend) {
         String run(ObservedHost host, String script) throws IOException {
-            host.write("client", "export PGPASSWORD=plantedpassword REDISCLI_AUTH=plantedpassword; h=" + address + "\n" + script);
+            host.write(
+                    "client",
+                    "export PGPASSWORD=plantedpassword REDISCLI_AUTH=plantedpassword; h=" + address + "\n" + script);
             return host.sh((backend.isEmpty() ? "" : "ip netns exec out ") + "sh -e client");
         }
 
@@ -106,7 +108,8 @@ class CallAgreementIT {
             for (CallReport report : reports) {
                 for (CallReport.Row row : report.getRowsList()) {
                     if (row.getPort() == port && row.getServer().equals(canonical(address))) {
-                        assertThat(row.getBackend()).isEqualTo(backend.isEmpty() || port == 53 ? "" : canonical(backend));
+                        assertThat(row.getBackend())
+                                .isEqualTo(backend.isEmpty() || port == 53 ? "" : canonical(backend));
                         totals.addEvents(row.getCounts(), 1);
                     }
                 }
@@ -123,8 +126,12 @@ class CallAgreementIT {
 
     @BeforeAll
     static void needsPrograms() {
-        for (String program : List.of("nft", "pgbench", "redis-server", "redis-benchmark", "nginx", "wrk", "dnsmasq", "dig")) {
-            Needs.that(Path.of("/usr/bin", program).toFile().exists() || Path.of("/usr/sbin", program).toFile().exists(), program + " is installed");
+        for (String program :
+                List.of("nft", "pgbench", "redis-server", "redis-benchmark", "nginx", "wrk", "dnsmasq", "dig")) {
+            Needs.that(
+                    Path.of("/usr/bin", program).toFile().exists()
+                            || Path.of("/usr/sbin", program).toFile().exists(),
+                    program + " is installed");
         }
     }
 
@@ -159,7 +166,8 @@ class CallAgreementIT {
             String mark = String.valueOf(ThreadLocalRandom.current().nextInt(10_000_000, 100_000_000));
             cluster.sh(PODS.formatted(mark));
             String pod = cluster.sh("kubectl get pod box -o jsonpath={.status.podIP}");
-            try (ObservedHost host = ObservedHost.inNetworksOf(distribution(), sleeper(mark + 1), sleeper(mark + 2), sleeper(mark + 3))) {
+            try (ObservedHost host = ObservedHost.inNetworksOf(
+                    distribution(), sleeper(mark + 1), sleeper(mark + 2), sleeper(mark + 3))) {
                 compare(host, "box", List.of(new Route("10.96.0.99", pod)));
             }
         }
@@ -222,21 +230,26 @@ class CallAgreementIT {
 
     private static Map<String, Integer> failures(CallCounts counts) {
         return counts.getFailuresList().stream()
-                .collect(Collectors.toMap(each -> each.getKind() + " " + each.getCode(), CallFailures::getCount, Integer::sum));
+                .collect(Collectors.toMap(
+                        each -> each.getKind() + " " + each.getCode(), CallFailures::getCount, Integer::sum));
     }
 
     /** A client's time also includes its own work, and its wait for a processor. */
     private static void checkLatency(CallCounts counts, double clientsMillis) {
-        assertThat(Latencies.of(counts.getLatency()).quantileMillis(0.5)).isBetween(0.6 * clientsMillis, 1.25 * clientsMillis);
+        assertThat(Latencies.of(counts.getLatency()).quantileMillis(0.5))
+                .isBetween(0.6 * clientsMillis, 1.25 * clientsMillis);
     }
 
     private static void checkPostgres(CallCounts counts, String output) {
         int transactions = (int) number(output, "actually processed: (\\d+)");
         assertThat(counts.getProtocol()).isEqualTo("postgresql");
-        assertThat(counts.getOperationsMap()).containsOnly(entry("SELECT", transactions), entry("CREATE", 1), entry("INSERT", 1));
+        assertThat(counts.getOperationsMap())
+                .containsOnly(entry("SELECT", transactions), entry("CREATE", 1), entry("INSERT", 1));
         assertThat(counts.getSucceeded()).isEqualTo(transactions + 2);
-        assertThat(failures(counts)).containsOnly(entry("REJECTED 23505", 2), entry("REJECTED 22P02", 1), entry("REJECTED 28P01", 1));
-        assertThat(output.lines().filter(line -> line.contains("ERROR:") || line.contains("FATAL:"))).hasSize(4);
+        assertThat(failures(counts))
+                .containsOnly(entry("REJECTED 23505", 2), entry("REJECTED 22P02", 1), entry("REJECTED 28P01", 1));
+        assertThat(output.lines().filter(line -> line.contains("ERROR:") || line.contains("FATAL:")))
+                .hasSize(4);
         checkLatency(counts, number(output, "latency average = ([\\d.]+) ms"));
     }
 
@@ -247,7 +260,9 @@ class CallAgreementIT {
         assertThat(output.lines().filter(line -> line.startsWith("WRONGTYPE"))).hasSize(7);
         // The columns are the rate, and the mean, least and median latency.
         double median = number(output, "plantedvalue\"(?:,\"[\\d.]+\"){3},\"([\\d.]+)");
-        assertThat(Latencies.of(counts.getLatency()).quantileMillis(0.5)).isPositive().isLessThan(1.25 * median + 0.02);
+        assertThat(Latencies.of(counts.getLatency()).quantileMillis(0.5))
+                .isPositive()
+                .isLessThan(1.25 * median + 0.02);
     }
 
     /** When its time is over, wrk leaves a request on each of its two connections. */
@@ -264,7 +279,8 @@ class CallAgreementIT {
 
     private static void checkDns(CallCounts counts, String output) {
         assertThat(counts.getOperationsMap()).containsOnly(entry("db.test", 12));
-        assertThat(output.lines().filter(line -> line.contains("status: NOERROR"))).hasSize(12);
+        assertThat(output.lines().filter(line -> line.contains("status: NOERROR")))
+                .hasSize(12);
         assertThat(failures(counts)).containsOnly(entry("REJECTED NXDOMAIN", 5));
         // The clock of dig ticks only every few milliseconds.
         double millisMax = output.lines()

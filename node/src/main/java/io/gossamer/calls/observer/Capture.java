@@ -103,7 +103,8 @@ final class Capture implements AutoCloseable {
         CallReport.Builder report = CallReport.newBuilder()
                 .setAtMillis(clock.wallMillis())
                 .setDurationMillis((int) ((endMicros - startMicros) / 1_000))
-                .setWatchedShare((float) ((lookedAway ? watchedUntil : endMicros) - watchedFrom) / (endMicros - startMicros))
+                .setWatchedShare(
+                        (float) ((lookedAway ? watchedUntil : endMicros) - watchedFrom) / (endMicros - startMicros))
                 .setIncomplete(incomplete)
                 .setDroppedPackets(dropped)
                 .addAllHostAddresses(host.addresses());

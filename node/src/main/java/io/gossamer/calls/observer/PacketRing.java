@@ -15,8 +15,8 @@ final class PacketRing {
     /** The kernel passes on a block that is not full after this time. */
     static final int DELAY_MILLIS = 100;
 
-    private static final int BLOCK_BYTES = 1 << 16;
-    private static final int BLOCKS = 48;
+    private static final int BLOCK_BYTES = 1 << 17;
+    private static final int BLOCKS = 24;
     private static final int FRAME_BYTES = 1 << 11;
 
     private static final int PACKET_RX_RING = 5;
@@ -31,6 +31,7 @@ final class PacketRing {
 
     private static final int PACKETS = 12;
     private static final int FIRST_PACKET = 16;
+    private static final int USED_BYTES = 20;
 
     /** Offsets in {@code struct tpacket3_hdr}, which begins with the distance to the next one. */
     private static final int SECONDS = 4;
@@ -51,6 +52,7 @@ final class PacketRing {
     private final ByteBuffer ring;
     private final NativeBlock statistics = NativeBlock.of(16);
     private final byte[] packet = new byte[WireLimits.CAPTURED_BYTES];
+    private final byte[] copy = new byte[BLOCK_BYTES];
     private int block;
 
     PacketRing(PacketSocket socket) throws IOException {
@@ -69,18 +71,28 @@ final class PacketRing {
         if (((int) INTS.getAcquire(ring, start + STATUS) & 1) == 0) {
             return false;
         }
-        int at = start + ring.getInt(start + FIRST_PACKET);
-        for (int left = ring.getInt(start + PACKETS); left > 0; left--) {
-            int captured = Math.min(packet.length, ring.getInt(at + CAPTURED));
-            ring.get(at + Short.toUnsignedInt(ring.getShort(at + NETWORK_HEADER)), packet, 0, captured);
-            long micros =
-                    Integer.toUnsignedLong(ring.getInt(at + SECONDS)) * 1_000_000 + ring.getInt(at + NANOS) / 1_000;
-            reader.read(packet, captured, ring.getInt(at + LENGTH), micros);
-            at += ring.getInt(at);
-        }
+        // Each read of native memory is costly without the optimising compiler, so the block is copied at once.
+        ring.get(start, copy, 0, ring.getInt(start + USED_BYTES));
         INTS.setRelease(ring, start + STATUS, 0);
         block = (block + 1) % BLOCKS;
+        int at = intAt(FIRST_PACKET);
+        for (int left = intAt(PACKETS); left > 0; left--) {
+            int captured = Math.min(packet.length, intAt(at + CAPTURED));
+            System.arraycopy(copy, at + shortAt(at + NETWORK_HEADER), packet, 0, captured);
+            long micros = Integer.toUnsignedLong(intAt(at + SECONDS)) * 1_000_000 + intAt(at + NANOS) / 1_000;
+            reader.read(packet, captured, intAt(at + LENGTH), micros);
+            at += intAt(at);
+        }
         return true;
+    }
+
+    /** The processors for which there are native libraries are little-endian. */
+    private int shortAt(int at) {
+        return (copy[at] & 0xff) | (copy[at + 1] & 0xff) << 8;
+    }
+
+    private int intAt(int at) {
+        return shortAt(at) | shortAt(at + 2) << 16;
     }
 
     /** The packets for which the ring has had no room since the last call. */

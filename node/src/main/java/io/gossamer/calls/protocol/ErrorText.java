@@ -18,8 +18,25 @@ final class ErrorText {
 
     /** A quoted name is kept after one of these words. */
     private static final Set<String> NAME_KINDS = Set.of(
-            "table", "relation", "column", "field", "constraint", "key", "index", "view", "sequence", "schema", "database", "user",
-            "role", "function", "trigger", "type", "host", "file", "references");
+            "table",
+            "relation",
+            "column",
+            "field",
+            "constraint",
+            "key",
+            "index",
+            "view",
+            "sequence",
+            "schema",
+            "database",
+            "user",
+            "role",
+            "function",
+            "trigger",
+            "type",
+            "host",
+            "file",
+            "references");
 
     private ErrorText() {}
 
@@ -83,7 +100,11 @@ final class ErrorText {
     private static boolean isInWord(String text, int at) {
         char c = text.charAt(at);
         if (c == '\'') {
-            return at > 0 && Character.isLetter(text.charAt(at - 1)) && (text.startsWith("t ", at + 1) || text.startsWith("s ", at + 1) || text.startsWith("re ", at + 1));
+            return at > 0
+                    && Character.isLetter(text.charAt(at - 1))
+                    && (text.startsWith("t ", at + 1)
+                            || text.startsWith("s ", at + 1)
+                            || text.startsWith("re ", at + 1));
         }
         return " \"`<={()[],;:".indexOf(c) < 0;
     }
@@ -105,7 +126,9 @@ final class ErrorText {
             }
         }
         boolean status = word.length() <= 7 && word.indexOf('.') == 1 && word.lastIndexOf('.') == 3;
-        return digits == 0 ? word.length() <= WORD_LENGTH_MAX && innerCapitals <= 1 : letters == 0 && (digits <= 3 || status);
+        return digits == 0
+                ? word.length() <= WORD_LENGTH_MAX && innerCapitals <= 1
+                : letters == 0 && (digits <= 3 || status);
     }
 
     private static boolean isName(String text, int open, int close) {
@@ -123,7 +146,8 @@ final class ErrorText {
     private static boolean followsKind(String text, int open) {
         return open >= 2
                 && text.charAt(open - 1) == ' '
-                && NAME_KINDS.contains(text.substring(text.lastIndexOf(' ', open - 2) + 1, open - 1).toLowerCase(Locale.ROOT));
+                && NAME_KINDS.contains(text.substring(text.lastIndexOf(' ', open - 2) + 1, open - 1)
+                        .toLowerCase(Locale.ROOT));
     }
 
     /** After the last such mark, or the last one before a final name, as in "Duplicate entry 'x' for key 'y'". */
@@ -132,7 +156,10 @@ final class ErrorText {
         int last = text.lastIndexOf(mark);
         int nameOpen = text.lastIndexOf(mark, last - 1);
         int before = text.lastIndexOf(mark, nameOpen - 1);
-        if (before > open && (text.startsWith(" for key ", before + 1) || text.startsWith(" for column ", before + 1)) && isName(text, nameOpen, last) && followsKind(text, nameOpen)) {
+        if (before > open
+                && (text.startsWith(" for key ", before + 1) || text.startsWith(" for column ", before + 1))
+                && isName(text, nameOpen, last)
+                && followsKind(text, nameOpen)) {
             return before + 1;
         }
         return last > open ? last + 1 : text.length();

@@ -31,7 +31,10 @@ final class FastCgi implements Recogniser {
     }
 
     private static boolean isRecord(Segment data, int at) {
-        return data.u8(at) == 1 && data.u8(at + 1) >= 1 && data.u8(at + 1) <= LAST_TYPE && at + HEADER <= data.captured();
+        return data.u8(at) == 1
+                && data.u8(at + 1) >= 1
+                && data.u8(at + 1) <= LAST_TYPE
+                && at + HEADER <= data.captured();
     }
 
     private static int contentEnd(Segment data, int record) {
@@ -66,9 +69,10 @@ final class FastCgi implements Recogniser {
 
     /** The two lengths before each pair take one byte, or four if their highest bit is set. */
     private void readParameters(Segment data, int start, int end, Turn turn) {
-        String path = "";
+        int target = -1;
+        int targetEnd = -1;
         int at = start;
-        while (at < end && data.u8(at) > 0 && data.u8(at) < 128 && (method.isEmpty() || path.isEmpty())) {
+        while (at < end && data.u8(at) > 0 && data.u8(at) < 128 && (method.isEmpty() || target < 0)) {
             boolean isLong = data.u8(at + 1) >= 128;
             int length = isLong ? data.u16(at + 3) : data.u8(at + 1);
             int name = at + (isLong ? 5 : 2);
@@ -76,13 +80,14 @@ final class FastCgi implements Recogniser {
             if (data.has(name, "REQUEST_METHOD") && value == name + "REQUEST_METHOD".length()) {
                 method = Http.METHODS.at(data.slice(value, value + length), 0);
             } else if (data.has(name, "REQUEST_URI") && value == name + "REQUEST_URI".length()) {
-                path = Http.path(data, value, value + length);
+                target = value;
+                targetEnd = value + length;
             }
             at = value + Math.max(0, length);
         }
         if (!method.isEmpty()) {
-            routed = !path.isEmpty();
-            turn.setRoute(method, routed ? path : "/*");
+            routed = target >= 0;
+            Http.setRoute(method, data, target, targetEnd, turn);
         }
     }
 
@@ -94,7 +99,8 @@ final class FastCgi implements Recogniser {
             int content = at + HEADER;
             int end = contentEnd(data, at);
             if (type == STDERR) {
-                fatal |= data.contains("PHP Fatal error", content, end) || data.contains("PHP Parse error", content, end);
+                fatal |= data.contains("PHP Fatal error", content, end)
+                        || data.contains("PHP Parse error", content, end);
             } else if (type == STDOUT && end > content) {
                 readHeaders(data, content, end, turn);
             } else if (type == END_REQUEST) {

@@ -60,18 +60,19 @@ final class Http implements Recogniser {
             turn.expectNoReply(); // perhaps the rest of a body, which the server has answered early
         } else {
             int start = method.length() + 1;
-            turn.setRoute(method, path(data, start, data.find(' ', start)));
+            setRoute(method, data, start, data.find(' ', start), turn);
         }
     }
 
-    /** The path of a request's target, without a proxy's scheme and host and without the query. */
-    static String path(Segment data, int start, int end) {
+    /** Takes the path of a request's target, without a proxy's scheme and host and without the query. */
+    static void setRoute(String method, Segment data, int start, int end, Turn turn) {
         int from = data.has(start, "http://") ? Math.min(end, data.find('/', start + "http://".length())) : start;
         int to = from;
-        while (to < end && to < data.captured() && "?#;".indexOf(data.u8(to)) < 0) {
+        for (int c = data.u8(to); to < end && c >= 0 && c != '?' && c != '#' && c != ';'; c = data.u8(to)) {
             to++;
         }
-        return data.u8(from) == '/' && to < data.captured() ? data.text(from, to) : "/*";
+        boolean whole = to < data.captured() || data.isWhole();
+        turn.setRoute(method, data, from, data.u8(from) == '/' && whole ? to : from);
     }
 
     @Override

@@ -35,9 +35,9 @@ final class MySql implements Recogniser {
 
     /** Disks, memory, connections, damaged tables, locks and time limits, read-only modes, shutdowns, and ProxySQL without a server. */
     private static final Set<Integer> SERVER_ERRORS = Set.of(
-            3, 5, 126, 144, 145, 1004, 1015, 1016, 1021, 1024, 1026, 1030, 1034, 1036, 1037, 1038, 1040, 1041, 1047, 1053, 1114, 1129,
-            1135, 1180, 1181, 1194, 1195, 1197, 1203, 1205, 1206, 1223, 1226, 1290, 1461, 1598, 1712, 1792, 1836, 1927, 1969, 3024,
-            3032, 3100, 3168, 3572, 9001, 9002);
+            3, 5, 126, 144, 145, 1004, 1015, 1016, 1021, 1024, 1026, 1030, 1034, 1036, 1037, 1038, 1040, 1041, 1047,
+            1053, 1114, 1129, 1135, 1180, 1181, 1194, 1195, 1197, 1203, 1205, 1206, 1223, 1226, 1290, 1461, 1598, 1712,
+            1792, 1836, 1927, 1969, 3024, 3032, 3100, 3168, 3572, 9001, 9002);
 
     private static final int RAISED = 1644;
     private static final int IDLE_CLIENT = 4031;
@@ -60,7 +60,8 @@ final class MySql implements Recogniser {
         if (fromClient) {
             return !opening && isUnmistakable(data) ? new MySql() : null;
         }
-        boolean greets = data.u8(HEADER) == GREETING && data.isDigit(HEADER + 1) && data.contains(".", HEADER + 2, HEADER + 4);
+        boolean greets =
+                data.u8(HEADER) == GREETING && data.isDigit(HEADER + 1) && data.contains(".", HEADER + 2, HEADER + 4);
         int code = data.littleEndian(HEADER + 1, 2);
         boolean refuses = data.u8(HEADER) == ERR && code >= 1000 && code < 2000;
         return opening && end(data, 0) == data.length() && (greets || refuses) ? new MySql() : null;
@@ -70,7 +71,8 @@ final class MySql implements Recogniser {
         int end = end(data, 0);
         return data.u8(3) == 0
                 && switch (data.u8(HEADER)) {
-                    case QUERY, PREPARE -> end >= data.length() && !verb(data, 0).isEmpty();
+                    case QUERY, PREPARE ->
+                        end >= data.length() && !verb(data, 0).isEmpty();
                     case EXECUTE -> end == data.length() && data.u32(HEADER + 6) == 0x0100_0000; // it is run once
                     case QUIT, PING -> end == HEADER + 1 && end == data.length();
                     case CLOSE -> end == HEADER + 5 && end == data.length();
@@ -194,7 +196,9 @@ final class MySql implements Recogniser {
 
     /** Only an error in place of the greeting has no SQLSTATE. */
     private static boolean hasState(Segment data, int packet) {
-        return data.u8(packet + HEADER + 3) == '#' && data.u8(packet + HEADER + 8) >= '0' && data.u8(packet + HEADER + 8) <= 'Z';
+        return data.u8(packet + HEADER + 3) == '#'
+                && data.u8(packet + HEADER + 8) >= '0'
+                && data.u8(packet + HEADER + 8) <= 'Z';
     }
 
     /** Where the packets' boundaries are not known, the offset of an error with which the segment ends, or -1. */

@@ -10,8 +10,10 @@ final class Postgres implements Recogniser {
     private static final int LENGTH_MAX = 1 << 28;
     private static final int STARTUP_MAX = 10_000;
     private static final long CANCEL_REQUEST = 80_877_102;
-    private static final long SSL_REQUEST = 80_877_103;
+
+    /** The code of the request for TLS lies between these two. */
     private static final long GSS_REQUEST = 80_877_104;
+
     private static final String REQUESTS = "QPBEDCHSFXdcfp";
     private static final String REPLIES = "123ACDEGHIKNRSTVWZcdnstv";
 
@@ -42,7 +44,9 @@ final class Postgres implements Recogniser {
     private static boolean isStartup(Segment data) {
         long code = data.u32(4);
         boolean login = code >> 16 == 3 && (code & 0xffff) < 16 && data.contains("user\0", 8, data.captured());
-        return data.u32(0) == data.length() && data.length() <= STARTUP_MAX && (login || (code >= CANCEL_REQUEST && code <= GSS_REQUEST));
+        return data.u32(0) == data.length()
+                && data.length() <= STARTUP_MAX
+                && (login || (code >= CANCEL_REQUEST && code <= GSS_REQUEST));
     }
 
     /** A statement with a known verb, or messages that end with the segment. */
@@ -51,7 +55,9 @@ final class Postgres implements Recogniser {
         if (!isMessage(data, 0, "QPBX") && !data.has(0, STANDBY_STATUS)) {
             return false;
         }
-        if ((type == 'Q' || type == 'P') && !Statements.verb(data, type == 'Q' ? HEADER : data.find('\0', HEADER) + 1).isEmpty()) {
+        if ((type == 'Q' || type == 'P')
+                && !Statements.verb(data, type == 'Q' ? HEADER : data.find('\0', HEADER) + 1)
+                        .isEmpty()) {
             return true;
         }
         int at = 0;

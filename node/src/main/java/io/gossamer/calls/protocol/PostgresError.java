@@ -80,7 +80,8 @@ final class PostgresError {
         return switch (state) {
             case CANCELED -> says(data, at, "timeout");
             // PgBouncer gives this state to all of its errors, and names no routine.
-            case PROTOCOL_VIOLATION -> field(data, at, 'R') < 0 && !says(data, at, "auth") && !says(data, at, "no such");
+            case PROTOCOL_VIOLATION ->
+                field(data, at, 'R') < 0 && !says(data, at, "auth") && !says(data, at, "no such");
             default -> SERVER_STATES.contains(state) || SERVER_CLASSES.contains(state.substring(0, 2));
         };
     }

@@ -1,5 +1,6 @@
 package io.gossamer.calls.protocol;
 
+import io.gossamer.calls.protocol.RedisCommands.Role;
 import io.gossamer.proto.CallFailures;
 import java.util.List;
 import java.util.Set;
@@ -12,7 +13,16 @@ final class Redis implements Recogniser {
             BUSYGROUP WRONGTYPE NOAUTH WRONGPASS NOPERM EXECABORT CROSSSLOT NOGROUP BUSYKEY NOTBUSY UNBLOCKED""");
 
     private static final Set<String> SERVER_ERRORS = Set.of(
-            "OOM", "MISCONF", "READONLY", "LOADING", "BUSY", "MASTERDOWN", "CLUSTERDOWN", "NOREPLICAS", "NOMASTERLINK", "DENIED");
+            "OOM",
+            "MISCONF",
+            "READONLY",
+            "LOADING",
+            "BUSY",
+            "MASTERDOWN",
+            "CLUSTERDOWN",
+            "NOREPLICAS",
+            "NOMASTERLINK",
+            "DENIED");
 
     /** Clients expect these, and go on in another way. */
     private static final Set<String> FLOW = Set.of("MOVED", "ASK", "TRYAGAIN", "NOSCRIPT", "NOPROTO", "BUSYGROUP");
@@ -35,7 +45,9 @@ final class Redis implements Recogniser {
     private boolean startsStream;
 
     static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
-        boolean found = fromClient ? !command(data, 0).isEmpty() : opening && (data.has(0, FULL) || data.has(0, "-DENIED Redis"));
+        boolean found = fromClient
+                ? !command(data, 0).isEmpty()
+                : opening && (data.has(0, FULL) || data.has(0, "-DENIED Redis"));
         return found ? new Redis() : null;
     }
 
@@ -51,7 +63,7 @@ final class Redis implements Recogniser {
 
     /** The number after a type's byte. A null has none, and counts as 0. It is -1 if the line is something else, or is cut. */
     private static int number(Segment data, int line) {
-        if (data.has(line + 1, "-1\r\n")) {
+        if (data.u8(line + 1) == '-' && data.has(line + 1, "-1\r\n")) {
             return 0;
         }
         int number = 0;
@@ -59,7 +71,7 @@ final class Redis implements Recogniser {
         for (; data.isDigit(at) && at <= line + DIGITS_MAX; at++) {
             number = 10 * number + data.u8(at) - '0';
         }
-        return at > line + 1 && data.has(at, "\r\n") ? number : -1;
+        return at > line + 1 && data.u8(at) == '\r' && data.u8(at + 1) == '\n' ? number : -1;
     }
 
     private static int nextLine(Segment data, int line) {
@@ -105,23 +117,32 @@ final class Redis implements Recogniser {
 
     private void readCommand(Segment data, int at, Turn turn) {
         String name = command(data, at);
-        int argument = afterString(data, nextLine(data, at));
-        int word = argument < 0 ? data.captured() : nextLine(data, argument);
-        if (name.equals("QUIT") || name.equals("SHUTDOWN")) {
+        Role role = RedisCommands.roleOf(name);
+        if (role == Role.GOODBYE) {
             turn.expectNoReply();
-        } else if ((name.equals("REPLCONF") && Words.matches(data, word, "ACK\r")) || (name.equals("CLIENT") && Words.matches(data, word, "REPLY\r"))) {
+        } else if (role == Role.STEP && endsReplies(name, data, firstArgument(data, at))) {
             turn.expectNoReply();
             turn.becomeStream();
-        } else if (RedisCommands.STEPS.contains(name)) {
+        } else if (role == Role.STEP) {
             turn.addStep("");
         } else {
             turn.addCall(name);
-            runsScripts |= RedisCommands.SCRIPTS.contains(name);
-            startsStream |= RedisCommands.STREAMING.contains(name);
-            if (RedisCommands.BLOCKING.contains(name) || (name.startsWith("XREAD") && blocks(data, argument))) {
+            runsScripts |= role == Role.SCRIPT;
+            startsStream |= role == Role.STREAMING;
+            if (role == Role.BLOCKING || (role == Role.STREAM_READ && blocks(data, firstArgument(data, at)))) {
                 turn.mayWait();
             }
         }
+    }
+
+    private static int firstArgument(Segment data, int command) {
+        return afterString(data, nextLine(data, command));
+    }
+
+    /** A replica's acknowledgements have no replies, and a client can turn them off. */
+    private static boolean endsReplies(String name, Segment data, int argument) {
+        return (name.equals("REPLCONF") && Words.matches(data, argument, "$3\r\nACK\r"))
+                || (name.equals("CLIENT") && Words.matches(data, argument, "$5\r\nREPLY\r"));
     }
 
     private static boolean blocks(Segment data, int firstArgument) {
@@ -198,7 +219,11 @@ final class Redis implements Recogniser {
             return;
         }
         // Before version 7, the error of a command in a script is wrapped in another.
-        boolean wrapped = general && data.has(at, "-ERR Error running script") && (data.contains(" -OOM ", at, end) || data.contains(" -READONLY ", at, end) || data.contains(" -MISCONF ", at, end));
+        boolean wrapped = general
+                && data.has(at, "-ERR Error running script")
+                && (data.contains(" -OOM ", at, end)
+                        || data.contains(" -READONLY ", at, end)
+                        || data.contains(" -MISCONF ", at, end));
         boolean full = data.has(at, FULL);
         boolean servers = SERVER_ERRORS.contains(code) || wrapped || full;
         turn.fail(

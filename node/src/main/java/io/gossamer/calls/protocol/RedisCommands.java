@@ -1,7 +1,5 @@
 package io.gossamer.calls.protocol;
 
-import java.util.Set;
-
 /** The commands of Redis that are known by name. Others count without one. */
 final class RedisCommands {
     static final Words ALL = new Words("""
@@ -20,16 +18,39 @@ final class RedisCommands {
             ASKING RESET QUIT SHUTDOWN MONITOR SYNC PSYNC REPLCONF JSON.GET JSON.SET JSON.DEL JSON.MGET FT.SEARCH FT.AGGREGATE TS.ADD
             TS.RANGE BF.ADD BF.EXISTS""");
 
-    /** They set a connection up, and are no calls. */
-    static final Set<String> STEPS = Set.of("AUTH", "HELLO", "CLIENT", "SELECT", "READONLY", "ASKING", "RESET", "REPLCONF");
+    enum Role {
+        CALL,
+        /** It sets a connection up, and is no call. */
+        STEP,
+        GOODBYE,
+        BLOCKING,
+        /** It blocks if it has the argument BLOCK. */
+        STREAM_READ,
+        STREAMING,
+        /** Its errors may be the application's own words. */
+        SCRIPT
+    }
 
-    static final Set<String> BLOCKING = Set.of(
-            "BLPOP", "BRPOP", "BLMPOP", "BLMOVE", "BRPOPLPUSH", "BZPOPMIN", "BZPOPMAX", "BZMPOP", "WAIT", "WAITAOF");
-
-    static final Set<String> STREAMING = Set.of("SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR", "SYNC", "PSYNC");
-
-    /** Their errors may be the application's own words. */
-    static final Set<String> SCRIPTS = Set.of("EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "FCALL", "FCALL_RO");
+    static Role roleOf(String name) {
+        return switch (name) {
+            case "AUTH", "HELLO", "CLIENT", "SELECT", "READONLY", "ASKING", "RESET", "REPLCONF" -> Role.STEP;
+            case "QUIT", "SHUTDOWN" -> Role.GOODBYE;
+            case "BLPOP",
+                    "BRPOP",
+                    "BLMPOP",
+                    "BLMOVE",
+                    "BRPOPLPUSH",
+                    "BZPOPMIN",
+                    "BZPOPMAX",
+                    "BZMPOP",
+                    "WAIT",
+                    "WAITAOF" -> Role.BLOCKING;
+            case "XREAD", "XREADGROUP" -> Role.STREAM_READ;
+            case "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE", "MONITOR", "SYNC", "PSYNC" -> Role.STREAMING;
+            case "EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "FCALL", "FCALL_RO" -> Role.SCRIPT;
+            default -> Role.CALL;
+        };
+    }
 
     private RedisCommands() {}
 }

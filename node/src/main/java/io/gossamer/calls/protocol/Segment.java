@@ -44,12 +44,21 @@ public final class Segment {
 
     /** Big-endian. */
     public int u16(int index) {
-        return index >= 0 && index < captured - 1 ? u8(index) << 8 | u8(index + 1) : -1;
+        return index >= 0 && index < captured - 1
+                ? (bytes[offset + index] & 0xff) << 8 | (bytes[offset + index + 1] & 0xff)
+                : -1;
     }
 
     /** Big-endian. */
     public long u32(int index) {
-        return index >= 0 && index < captured - 3 ? (long) u16(index) << 16 | u16(index + 2) : -1;
+        if (index < 0 || index >= captured - 3) {
+            return -1;
+        }
+        int at = offset + index;
+        return (bytes[at] & 0xffL) << 24
+                | (bytes[at + 1] & 0xff) << 16
+                | (bytes[at + 2] & 0xff) << 8
+                | (bytes[at + 3] & 0xff);
     }
 
     /** Little-endian, of up to three bytes. */
@@ -109,14 +118,18 @@ public final class Segment {
     }
 
     /** As much of the range as is captured. Each byte outside ASCII becomes U+FFFD. */
-    String text(int from, int to) {
+    public String text(int from, int to) {
         int size = Math.min(to, captured) - from;
         return from < 0 || size <= 0 ? "" : new String(bytes, offset + from, size, StandardCharsets.US_ASCII);
     }
 
     public boolean has(int index, String ascii) {
-        for (int i = 0; i < ascii.length(); i++) {
-            if (u8(index + i) != ascii.charAt(i)) {
+        int size = ascii.length();
+        if (index < 0 || index > captured - size) {
+            return false;
+        }
+        for (int i = 0; i < size; i++) {
+            if (bytes[offset + index + i] != ascii.charAt(i)) {
                 return false;
             }
         }

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows SMTP and LMTP (RFC 5321, RFC 2033). A call is one command, and DATA stands for the message that follows it. */
 final class Smtp implements Recogniser {
-    private static final Words VERBS = new Words("EHLO HELO LHLO STARTTLS AUTH XCLIENT XFORWARD MAIL RCPT DATA BDAT RSET NOOP VRFY QUIT");
+    private static final Words VERBS =
+            new Words("EHLO HELO LHLO STARTTLS AUTH XCLIENT XFORWARD MAIL RCPT DATA BDAT RSET NOOP VRFY QUIT");
     private static final Set<String> CALLS = Set.of("MAIL", "RCPT", "BDAT", "RSET", "NOOP", "VRFY");
     private static final Set<Integer> SERVER_ERRORS = Set.of(421, 451, 452);
 
@@ -29,12 +30,17 @@ final class Smtp implements Recogniser {
     static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
         if (fromClient) {
             String verb = VERBS.at(data, 0);
-            boolean hello = (verb.equals("EHLO") || verb.equals("HELO") || verb.equals("LHLO")) && data.u8(4) == ' ' && !opening;
-            return hello || Words.matches(data, 0, "MAIL FROM:") || Words.matches(data, 0, "RCPT TO:") ? new Smtp() : null;
+            boolean hello = (verb.equals("EHLO") || verb.equals("HELO") || verb.equals("LHLO"))
+                    && data.u8(4) == ' '
+                    && !opening;
+            return hello || Words.matches(data, 0, "MAIL FROM:") || Words.matches(data, 0, "RCPT TO:")
+                    ? new Smtp()
+                    : null;
         }
         // FTP has the same greetings.
         int status = statusAt(data, 0);
-        boolean named = status > 0 && (data.contains("SMTP", 4, data.captured()) || data.contains("LMTP", 4, data.captured()));
+        boolean named =
+                status > 0 && (data.contains("SMTP", 4, data.captured()) || data.contains("LMTP", 4, data.captured()));
         boolean refuses = status == NO_SERVICE || (status == CLOSING && !data.contains("FTP", 4, data.captured()));
         return opening && ((status == READY && named) || refuses) ? new Smtp() : null;
     }
@@ -60,7 +66,9 @@ final class Smtp implements Recogniser {
         } else if (prompt == CHALLENGE) {
             turn.addStep("");
         }
-        for (int line = 0; line < data.captured() && !inMessage && prompt != CHALLENGE; line = data.find('\n', line) + 1) {
+        for (int line = 0;
+                line < data.captured() && !inMessage && prompt != CHALLENGE;
+                line = data.find('\n', line) + 1) {
             lastVerb = VERBS.at(data, line);
             if (lastVerb.isEmpty()) {
                 return;

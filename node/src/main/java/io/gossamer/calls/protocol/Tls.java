@@ -98,12 +98,20 @@ final class Tls implements Recogniser {
 
     @Override
     public boolean isNoise(Segment data) {
-        return !isInHandshake() && isRecord(data, 0) && isAlert(data, 0) && end(data, 0) == data.length() && !isPlainFatalAlert(data);
+        return !isInHandshake()
+                && isRecord(data, 0)
+                && isAlert(data, 0)
+                && end(data, 0) == data.length()
+                && !isPlainFatalAlert(data);
     }
 
     /** Only a handshake has them. In TLS 1.2, a server can send one after the client's last flight. */
     private static boolean isPlainFatalAlert(Segment data) {
-        return isRecord(data, 0) && data.u8(0) == ALERT && size(data, 0) == 2 && data.u8(HEADER) == 2 && data.length() == HEADER + 2;
+        return isRecord(data, 0)
+                && data.u8(0) == ALERT
+                && size(data, 0) == 2
+                && data.u8(HEADER) == 2
+                && data.length() == HEADER + 2;
     }
 
     private static boolean isAlert(Segment data, int record) {

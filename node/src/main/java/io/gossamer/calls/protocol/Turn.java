@@ -28,8 +28,8 @@ public interface Turn {
     /** Names the call that is being answered, unless it has a name. */
     void nameCall(String operation);
 
-    /** Names the call after its route. The path has no query. */
-    void setRoute(String method, String path);
+    /** Names the call after its route. The path lies between the offsets and has no query. It is empty if it is not known. */
+    void setRoute(String method, Segment data, int pathStart, int pathEnd);
 
     /** The reply shows that the path exists. Only such paths get a route of their own. */
     void confirmRoute();

@@ -196,7 +196,11 @@ final class Connection {
         if (closes && state == State.OPEN) {
             state = State.CLOSED;
             boolean reset = packet.has(Packet.RST);
-            conversation.onClose(!fromClient, reset, !fromClient && !reset && packet.acknowledged - requestStart <= 0, packet.micros);
+            conversation.onClose(
+                    !fromClient,
+                    reset,
+                    !fromClient && !reset && packet.acknowledged - requestStart <= 0,
+                    packet.micros);
             if (isNew && conversation.hasSpoken()) {
                 row(packet.micros).addClosed(packet.micros - startMicros, conversation.turns(), !fromClient);
             }
@@ -279,6 +283,10 @@ final class Connection {
     /** Notes which side spoke first. */
     void noteGreeting(boolean byServer) {
         table.servers.add(server).speaksFirst = byServer;
+    }
+
+    PathPatterns patterns() {
+        return table.patterns;
     }
 
     String route(String pattern, boolean exists, long nowMicros) {

@@ -27,6 +27,7 @@ public final class ConnectionTable {
     final Servers servers;
     final Rows rows;
     final Sites sites = new Sites();
+    final PathPatterns patterns = new PathPatterns();
 
     private final Lookups lookups;
     private final Packet packet = new Packet();

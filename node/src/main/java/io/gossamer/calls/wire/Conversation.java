@@ -6,7 +6,6 @@ import io.gossamer.calls.protocol.Segment;
 import io.gossamer.calls.protocol.Turn;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
-import io.gossamer.text.Routes;
 import io.gossamer.topology.CallTotals;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -119,7 +118,8 @@ final class Conversation implements Turn {
             connection.noteGreeting(false);
         }
         if (begins) {
-            boolean carriesOver = state == State.ANSWERED && reader != null && reader.pairsReplies() && calls.canKeepOpen();
+            boolean carriesOver =
+                    state == State.ANSWERED && reader != null && reader.pairsReplies() && calls.canKeepOpen();
             finish(carriesOver);
             begin(nowMicros, carriesOver);
         }
@@ -325,8 +325,8 @@ final class Conversation implements Turn {
     }
 
     @Override
-    public void setRoute(String method, String path) {
-        String folded = Routes.pattern(method, path);
+    public void setRoute(String method, Segment data, int pathStart, int pathEnd) {
+        String folded = connection.patterns().of(method, data, pathStart, pathEnd);
         String route = connection.route(folded, false, nowMicros);
         pattern = route.equals(folded) ? "" : folded;
         calls.setOperation(route);

@@ -59,7 +59,9 @@ final class Lookups {
     private boolean isReplaced(Lookup lookup, Packet query) {
         boolean again = query.micros - lookup.lastSentMicros > WireLimits.COPY;
         lookup.lastSentMicros = query.micros;
-        if (!again || query.destination().equals(lookup.server) || !query.source().address().equals(lookup.client)) {
+        if (!again
+                || query.destination().equals(lookup.server)
+                || !query.source().address().equals(lookup.client)) {
             return false;
         }
         fail(lookup, CallFailures.Kind.UNREACHABLE, "");

@@ -5,8 +5,8 @@ import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.proto.CallReport;
 import io.gossamer.topology.CallTotals;
 import java.net.InetAddress;
-import java.util.LinkedHashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,20 +27,40 @@ final class Rows {
                     && Objects.equals(client, other.client)
                     && server.equals(other.server)
                     && Objects.equals(backend, other.backend)
-                    && (owner == null || other.owner == null ? (owner == null) == (other.owner == null) : isSame(owner, other.owner));
+                    && (owner == null || other.owner == null
+                            ? (owner == null) == (other.owner == null)
+                            : isSame(owner, other.owner));
         }
 
         private static boolean isSame(CallReport.Owner one, CallReport.Owner other) {
-            return one.getUid() == other.getUid() && one.getCgroup() == other.getCgroup() && one.getInode() == other.getInode();
+            return one.getUid() == other.getUid()
+                    && one.getCgroup() == other.getCgroup()
+                    && one.getInode() == other.getInode();
         }
 
         @Override
         public int hashCode() {
-            return 31 * (31 * Objects.hashCode(client) + server.hashCode()) + Objects.hashCode(backend) + (owner == null ? 0 : Long.hashCode(owner.getInode()));
+            return 31 * (31 * Objects.hashCode(client) + server.hashCode())
+                    + Objects.hashCode(backend)
+                    + (owner == null ? 0 : Long.hashCode(owner.getInode()));
         }
     }
 
-    private record Quoted(CallTotals row, String code, String operation) {}
+    private record Quoted(CallTotals row, String code, String operation) {
+        // See Endpoint.
+        @Override
+        public boolean equals(Object object) {
+            return object instanceof Quoted other
+                    && row.equals(other.row)
+                    && code.equals(other.code)
+                    && operation.equals(other.operation);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * row.hashCode() + code.hashCode()) + operation.hashCode();
+        }
+    }
 
     private final Host host;
     private final Servers servers;
@@ -150,7 +170,9 @@ final class Rows {
         return UnknownFieldSet.newBuilder()
                 .addField(
                         CallReport.Row.COUNTS_FIELD_NUMBER,
-                        UnknownFieldSet.Field.newBuilder().addLengthDelimited(totals.toByteString()).build())
+                        UnknownFieldSet.Field.newBuilder()
+                                .addLengthDelimited(totals.toByteString())
+                                .build())
                 .build();
     }
 

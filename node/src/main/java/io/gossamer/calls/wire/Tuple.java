@@ -62,12 +62,17 @@ final class Tuple implements Comparable<Tuple> {
 
     @Override
     public boolean equals(Object object) {
-        return object instanceof Tuple other
-                && (hasSourceOf(other)
-                        ? destinationPort == other.destinationPort
-                                && destinationLow == other.destinationLow
-                                && destinationHigh == other.destinationHigh
-                        : compareTo(other) == 0);
+        if (!(object instanceof Tuple other)) {
+            return false;
+        }
+        return hasSourceOf(other)
+                ? hasDestination(other.destinationHigh, other.destinationLow, other.destinationPort)
+                : hasDestination(other.sourceHigh, other.sourceLow, other.sourcePort)
+                        && other.hasDestination(sourceHigh, sourceLow, sourcePort);
+    }
+
+    private boolean hasDestination(long high, long low, int port) {
+        return destinationPort == port && destinationLow == low && destinationHigh == high;
     }
 
     @Override
@@ -75,7 +80,7 @@ final class Tuple implements Comparable<Tuple> {
         return mix(sourceHigh, sourceLow, sourcePort) + mix(destinationHigh, destinationLow, destinationPort);
     }
 
-    private static int mix(long high, long low, int port) {
+    static int mix(long high, long low, int port) {
         return (int) (((high * 31 + low) * 65_599 + port) * 0x9e37_79b9_7f4a_7c15L >>> 32);
     }
 }

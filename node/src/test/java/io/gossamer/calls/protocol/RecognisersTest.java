@@ -48,13 +48,18 @@ class RecognisersTest {
         String[] words = command.split(" ", -1);
         StringBuilder request = new StringBuilder("*" + words.length + "\r\n");
         for (String word : words) {
-            request.append("$").append(word.length()).append("\r\n").append(word).append("\r\n");
+            request.append("$")
+                    .append(word.length())
+                    .append("\r\n")
+                    .append(word)
+                    .append("\r\n");
         }
         return request.toString();
     }
 
     private static String fastCgi(int type, String content) {
-        return "\1" + (char) type + "\0\1" + (char) (content.length() >> 8) + (char) (content.length() & 0xff) + "\0\0" + content;
+        return "\1" + (char) type + "\0\1" + (char) (content.length() >> 8) + (char) (content.length() & 0xff) + "\0\0"
+                + content;
     }
 
     /** Also checks that nothing waits. */
@@ -74,7 +79,24 @@ class RecognisersTest {
         flow.ask(get("/orders/7")).reply("HTTP/1.1 502 Secret\r\n\r\n");
         flow.ask(get("/orders/8")).after(5_000).clientCloses();
 
-        assertCounts("{GET /*=8, GET /hook/{id}=2, GET /orders/{id}=2}", "1 ERROR 502 GET /orders/{id}", "1 ABANDONED GET /orders/{id}");
+        assertCounts(
+                "{GET /*=8, GET /hook/{id}=2, GET /orders/{id}=2}",
+                "1 ERROR 502 GET /orders/{id}",
+                "1 ABANDONED GET /orders/{id}");
+    }
+
+    @Test
+    void versionsAreNoIds() {
+        for (int i = 0; i < 5; i++) {
+            flow.ask(get("/v1/" + i))
+                    .reply(OK)
+                    .ask(get("/v2/" + i))
+                    .reply(OK)
+                    .ask(get("/v10/" + i))
+                    .reply(OK);
+        }
+
+        assertCounts("{GET /*=12, GET /v1/{id}=1, GET /v2/{id}=1, GET /{id}/{id}=1}");
     }
 
     @ParameterizedTest
@@ -82,7 +104,8 @@ class RecognisersTest {
     void aDailyScannerGetsNoRoutes(int status) {
         for (int day = 0; day < 6; day++) {
             for (int path = 0; path < 120; path++) {
-                flow.ask(get("/" + (char) ('a' + path / 26) + (char) ('a' + path % 26))).reply("HTTP/1.1 " + status + " \r\n\r\n");
+                flow.ask(get("/" + (char) ('a' + path / 26) + (char) ('a' + path % 26)))
+                        .reply("HTTP/1.1 " + status + " \r\n\r\n");
             }
             flow.after(86_400_000);
             network.window();
@@ -156,7 +179,8 @@ class RecognisersTest {
         flow.ask(postgres('P', "new\0INSERT INTO t\0\0\0") + sync).reply(postgres('1', "") + READY);
         flow.ask(postgres('P', "\0BEGIN\0\0\0") + run("") + run("new") + run("old") + sync)
                 .reply(postgres('C', "BEGIN\0") + postgresError("ERROR", "25006", "read-only") + READY);
-        flow.ask(postgres('P', "\0SELECT " + "a,".repeat(400) + "b\0\0\0") + run("") + sync).reply(postgres('1', "") + READY);
+        flow.ask(postgres('P', "\0SELECT " + "a,".repeat(400) + "b\0\0\0") + run("") + sync)
+                .reply(postgres('1', "") + READY);
 
         assertCounts("{BEGIN=1, DELETE=1, SELECT=1}", "1 ERROR 25006 INSERT: read-only");
     }
@@ -165,7 +189,10 @@ class RecognisersTest {
     void errorsAfterManyRowsAreFoundInALaterSegment() {
         flow.ask(postgres('Q', "SELECT 1\0")).reply(postgres('D', "row").repeat(200));
         flow.reply("ow" + postgresError("ERROR", "53200", "out of memory")).reply(READY);
-        network.flow().ask(mysql(0, "\3SELECT 1")).reply(mysql(1, "\3row").repeat(200)).reply("ow" + mysqlError(9, 1037, "#HY001Out of memory"));
+        network.flow()
+                .ask(mysql(0, "\3SELECT 1"))
+                .reply(mysql(1, "\3row").repeat(200))
+                .reply("ow" + mysqlError(9, 1037, "#HY001Out of memory"));
 
         assertCounts("{}", "1 ERROR 53200 SELECT: out of memory", "1 ERROR 1037 SELECT: Out of memory");
     }
@@ -183,7 +210,12 @@ class RecognisersTest {
     void idleSessionsThatAreEndedLoseNoCall() {
         flow.ask(postgres('Q', "SELECT 1\0")).reply(postgres('C', "SELECT 1\0") + READY);
         flow.reply(postgresError("FATAL", "57P01", "terminating connection")).serverCloses();
-        network.flow().ask("MAIL FROM:<>\r\n").reply("250 Ok\r\n").after(9_000).reply("421 4.4.2 timeout\r\n").serverCloses();
+        network.flow()
+                .ask("MAIL FROM:<>\r\n")
+                .reply("250 Ok\r\n")
+                .after(9_000)
+                .reply("421 4.4.2 timeout\r\n")
+                .serverCloses();
         network.flow().open().reply("HTTP/1.1 408 Request Timeout\r\n\r\n").serverCloses();
 
         assertCounts("{MAIL=1, SELECT=1}");
@@ -191,17 +223,25 @@ class RecognisersTest {
 
     @Test
     void aGoodbyeDoesNotHideThatTheClientGaveUp() {
-        flow.ask(postgres('Q', "SELECT 1\0")).after(5_000).ask(postgres('X', "")).clientCloses();
+        flow.ask(postgres('Q', "SELECT 1\0"))
+                .after(5_000)
+                .ask(postgres('X', ""))
+                .clientCloses();
 
         assertCounts("{}", "1 ABANDONED SELECT");
     }
 
     @Test
     void fullServersRefuseBeforeTheClientSpeaks() {
-        flow.open().reply("Ecould not fork new process for connection: Resource temporarily unavailable\n\0").serverCloses();
+        flow.open()
+                .reply("Ecould not fork new process for connection: Resource temporarily unavailable\n\0")
+                .serverCloses();
         network.flow().open().reply(mysqlError(0, 1040, "Too many connections")).serverCloses();
         network.flow().open().reply("-ERR max number of clients reached\r\n").serverCloses();
-        network.flow().open().reply("421 Too many concurrent SMTP connections\r\n").serverCloses();
+        network.flow()
+                .open()
+                .reply("421 Too many concurrent SMTP connections\r\n")
+                .serverCloses();
 
         assertCounts(
                 "{}",
@@ -213,9 +253,17 @@ class RecognisersTest {
 
     @Test
     void replicationIsAStream() {
-        flow.reply(postgres('d', "wal")).ask(postgres('d', "r" + "\0".repeat(33))).after(900).ask("more");
+        flow.reply(postgres('d', "wal"))
+                .ask(postgres('d', "r" + "\0".repeat(33)))
+                .after(900)
+                .ask("more");
         network.flow().ask(redis("REPLCONF ACK 5")).reply(redis("SET a b")).ask(redis("REPLCONF ACK 9"));
-        network.flow().ask(mysql(0, "\16")).reply(MYSQL_OK).ask(mysql(0, "\22binlog")).reply(MYSQL_OK).ask(mysql(0, "\357ack"));
+        network.flow()
+                .ask(mysql(0, "\16"))
+                .reply(MYSQL_OK)
+                .ask(mysql(0, "\22binlog"))
+                .reply(MYSQL_OK)
+                .ask(mysql(0, "\357ack"));
 
         assertCounts("{PING=1}");
     }
@@ -227,7 +275,9 @@ class RecognisersTest {
         flow.ask(mysql(0, "\27\2" + once)).reply(mysql(1, "\1") + mysql(2, "\3def"));
         flow.ask(mysql(0, "\26UPDATE t")).reply(mysql(1, "\0\3\0\0\0\0\0\0\0\0\0\0"));
         flow.ask(mysql(0, "\27\3" + once)).reply(mysqlError(1, 1205, "#HY000Lock wait timeout exceeded"));
-        flow.ask(mysql(0, "\31\3\0\0\0")).ask(mysql(0, "\3\0\1DELETE FROM t")).reply(mysqlError(1, 0xffff, "\1\1\1\0\0\0\0"));
+        flow.ask(mysql(0, "\31\3\0\0\0"))
+                .ask(mysql(0, "\3\0\1DELETE FROM t"))
+                .reply(mysqlError(1, 0xffff, "\1\1\1\0\0\0\0"));
         flow.reply(MYSQL_OK).ask(mysql(0, "\31\2\0\0\0"));
 
         assertCounts("{DELETE=1, EXECUTE=1, SELECT=1}", "1 ERROR 1205 UPDATE: Lock wait timeout exceeded");
@@ -236,7 +286,9 @@ class RecognisersTest {
     @Test
     void redisPairsTheRepliesOfOverlappingCommands() {
         flow.ask(redis("GET a") + redis("SET a b")).ask(redis("GET a")).reply("$7\r\n-OOM no\r\n");
-        flow.ask(redis("SET a b")).reply("-READONLY no\r\n*2\r\n:1\r\n*1\r\n$-1\r\n").ask(redis("GET b"));
+        flow.ask(redis("SET a b"))
+                .reply("-READONLY no\r\n*2\r\n:1\r\n*1\r\n$-1\r\n")
+                .ask(redis("GET b"));
         flow.reply("-READONLY no\r\n-MOVED 1 10.0.0.3:6379\r\n");
 
         assertCounts("{GET=3}", "2 ERROR READONLY SET: READONLY no");
@@ -265,16 +317,24 @@ class RecognisersTest {
     void redisLoginsAreNoCallsButCanFail() {
         flow.open().ask(redis("HELLO 3")).reply("-ERR unknown command `HELLO`, with args beginning with: `3`\r\n");
         flow.ask(redis("AUTH hunter")).reply("-WRONGPASS invalid username-password pair\r\n");
-        flow.ask(redis("AUTH gatherer") + redis("GET a")).reply("+OK\r\n$-1\r\n").ask(redis("QUIT"));
+        flow.ask(redis("AUTH gatherer") + redis("GET a"))
+                .reply("+OK\r\n$-1\r\n")
+                .ask(redis("QUIT"));
 
         assertCounts("{GET=1}", "1 REJECTED WRONGPASS: WRONGPASS invalid username-password pair");
     }
 
     @Test
     void smtpPairsAPipelineAndQuotesTheFirstLine() {
-        flow.open().reply("220 mail.test\r\n").ask("EHLO a\r\n").reply("502 What?\r\n").ask("HELO a\r\n").reply("250 Hi\r\n");
+        flow.open()
+                .reply("220 mail.test\r\n")
+                .ask("EHLO a\r\n")
+                .reply("502 What?\r\n")
+                .ask("HELO a\r\n")
+                .reply("250 Hi\r\n");
         flow.ask("AUTH LOGIN\r\n").reply("334 VXNlcg==\r\n").ask("MAIL\r\n").reply("235 Ok\r\n");
-        flow.ask("MAIL FROM:<>\r\nRCPT TO:<a>\r\nRCPT TO:<b>\r\nDATA\r\n").reply("250 Ok\r\n451-Try later\r\n451 Bye\r\n250 Ok\r\n354 Go\r\n");
+        flow.ask("MAIL FROM:<>\r\nRCPT TO:<a>\r\nRCPT TO:<b>\r\nDATA\r\n")
+                .reply("250 Ok\r\n451-Try later\r\n451 Bye\r\n250 Ok\r\n354 Go\r\n");
         flow.ask("Subject: x\r\n\r\n").ask("QUIT\r\n.\r\n").reply("250 Ok\r\n");
 
         assertCounts("{DATA=1, MAIL=1, RCPT=1}", "1 ERROR 451 RCPT: Try later");
@@ -282,7 +342,10 @@ class RecognisersTest {
 
     @Test
     void aServerCanRejectAClientsCertificateAfterItsLastFlight() {
-        flow.open().play(Flow.transcript("tls12-slow").subList(0, 3)).reply("\25\3\3\0\2\2\50").serverCloses();
+        flow.open()
+                .play(Flow.transcript("tls12-slow").subList(0, 3))
+                .reply("\25\3\3\0\2\2\50")
+                .serverCloses();
 
         assertCounts("{}", "1 HANDSHAKE handshake failure: the server ends the TLS handshake: handshake failure");
     }

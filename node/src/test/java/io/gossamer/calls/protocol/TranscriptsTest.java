@@ -91,7 +91,8 @@ class TranscriptsTest {
         CallCounts counts = replay("http-errors");
 
         assertThat(counts.getSucceeded()).isEqualTo(2);
-        assertThat(failures(counts)).containsExactly("1 ERROR 500 GET /*", "1 ERROR 503 GET /*", "1 REJECTED 404 GET /*");
+        assertThat(failures(counts))
+                .containsExactly("1 ERROR 500 GET /*", "1 ERROR 503 GET /*", "1 REJECTED 404 GET /*");
     }
 
     @Test
@@ -128,7 +129,8 @@ class TranscriptsTest {
     void redis() {
         CallCounts counts = replay("redis-errors");
 
-        assertThat(new TreeMap<>(counts.getOperationsMap())).hasToString("{BLPOP=1, COMMAND=1, CONFIG=2, EVALSHA=1, GET=1, SET=1}");
+        assertThat(new TreeMap<>(counts.getOperationsMap()))
+                .hasToString("{BLPOP=1, COMMAND=1, CONFIG=2, EVALSHA=1, GET=1, SET=1}");
         assertThat(counts.getLatency().getSumMicros()).as("without BLPOP").isLessThan(5_000);
         assertThat(failures(counts))
                 .containsExactly(

@@ -21,17 +21,40 @@ class BadPacketsTest {
     private static final int SEEDS = Integer.getInteger("seeds", 150);
 
     private static final List<String> HEALTHY = List.of(
-            "tls13-slow", "tls12-slow", "tls12-resumed", "tls13-early-tickets", "fastcgi-ok", "http-continue", "mysql-tls", "mysql-rows",
-            "postgresql-prepared", "postgresql-tls", "postgresql-copy", "redis-pipeline", "redis-subscribe", "smtp-ok", "smtp-starttls");
+            "tls13-slow",
+            "tls12-slow",
+            "tls12-resumed",
+            "tls13-early-tickets",
+            "fastcgi-ok",
+            "http-continue",
+            "mysql-tls",
+            "mysql-rows",
+            "postgresql-prepared",
+            "postgresql-tls",
+            "postgresql-copy",
+            "redis-pipeline",
+            "redis-subscribe",
+            "smtp-ok",
+            "smtp-starttls");
 
     private static final List<String> ALL = Stream.concat(
                     HEALTHY.stream(),
-                    Stream.of("tls13-expired", "fastcgi-exception", "http-errors", "mysql-errors", "mysql-login", "postgresql-errors",
-                            "postgresql-login", "redis-errors", "smtp-unknown-user", "smtp-full"))
+                    Stream.of(
+                            "tls13-expired",
+                            "fastcgi-exception",
+                            "http-errors",
+                            "mysql-errors",
+                            "mysql-login",
+                            "postgresql-errors",
+                            "postgresql-login",
+                            "redis-errors",
+                            "smtp-unknown-user",
+                            "smtp-full"))
             .toList();
 
     /** Gives the counts of each conversation and seed, after the damage. */
-    private static void damage(List<String> names, BiConsumer<List<Frame>, Random> damage, BiConsumer<String, CallCounts> check) {
+    private static void damage(
+            List<String> names, BiConsumer<List<Frame>, Random> damage, BiConsumer<String, CallCounts> check) {
         SoftAssertions softly = new SoftAssertions();
         for (String name : names) {
             int errorsBefore = softly.errorsCollected().size();
@@ -50,7 +73,8 @@ class BadPacketsTest {
                     throw new AssertionError(run, defect);
                 }
                 if (!frames.isEmpty() && isSyn(frames.get(frames.size() - 1))) {
-                    network.table.doubtWaits(); // only the kernel's count of drops tells this from a connect without an answer
+                    network.table.doubtWaits(); // only the kernel's count of drops tells this from a connect without an
+                    // answer
                 }
                 network.pass(2_000);
                 CallCounts counts = network.counts();
@@ -108,10 +132,14 @@ class BadPacketsTest {
 
     @Test
     void startingAnywhereInventsNoFailureAndNoWait() {
-        damage(HEALTHY, (frames, random) -> frames.subList(0, random.nextInt(frames.size())).clear(), (run, counts) -> {
-            assertNoFailure(run, counts);
-            assertThat(counts.hasWaits()).as(run).isFalse();
-        });
+        damage(
+                HEALTHY,
+                (frames, random) ->
+                        frames.subList(0, random.nextInt(frames.size())).clear(),
+                (run, counts) -> {
+                    assertNoFailure(run, counts);
+                    assertThat(counts.hasWaits()).as(run).isFalse();
+                });
     }
 
     @Test
@@ -128,11 +156,14 @@ class BadPacketsTest {
                             bytes[7] = 0;
                             bytes[9] = new byte[] {1, 6, 17}[random.nextInt(3)];
                         }
-                        frames.add(random.nextInt(frames.size()), new Frame(bytes, bytes.length + random.nextInt(2_000), 1_000_000));
+                        frames.add(
+                                random.nextInt(frames.size()),
+                                new Frame(bytes, bytes.length + random.nextInt(2_000), 1_000_000));
                     }
                 },
                 // A stray SYN is a connect that gets no answer.
-                (run, counts) -> assertThat(failures(counts)).as(run).allMatch(failure -> failure.endsWith(" UNREACHABLE")));
+                (run, counts) ->
+                        assertThat(failures(counts)).as(run).allMatch(failure -> failure.endsWith(" UNREACHABLE")));
     }
 
     @Test
@@ -156,11 +187,14 @@ class BadPacketsTest {
                     int from = random.nextInt(20) == 0 ? 0 : 52;
                     for (int left = random.nextInt(4); left > 0 && bytes.length > from; left--) {
                         int reach = Math.min(bytes.length - from, random.nextBoolean() ? 16 : bytes.length);
-                        bytes[from + random.nextInt(reach)] =
-                                (byte) (random.nextBoolean() ? random.nextInt() : "\0\1\177\377'\"\r\n9-".charAt(random.nextInt(10)));
+                        bytes[from + random.nextInt(reach)] = (byte)
+                                (random.nextBoolean()
+                                        ? random.nextInt()
+                                        : "\0\1\177\377'\"\r\n9-".charAt(random.nextInt(10)));
                     }
                     return new Frame(bytes, frame.length(), frame.micros());
                 }),
-                (run, counts) -> assertThat(failures(counts)).as(run).allMatch(failure -> failure.matches("[ -~…]{1,350}")));
+                (run, counts) ->
+                        assertThat(failures(counts)).as(run).allMatch(failure -> failure.matches("[ -~…]{1,350}")));
     }
 }

@@ -68,7 +68,9 @@ class ConnectionTableTest {
     @Test
     void aMasqueradedClientKeepsItsOwnAddress() {
         Endpoint server = end("203.0.113.5", 443);
-        call(network.flow(end("172.17.0.2", 40_000), server).via(end("10.0.0.1", 61_000), server).open());
+        call(network.flow(end("172.17.0.2", 40_000), server)
+                .via(end("10.0.0.1", 61_000), server)
+                .open());
 
         assertThat(onlyRow().getClient()).isEqualTo("172.17.0.2");
     }
@@ -188,7 +190,13 @@ class ConnectionTableTest {
 
     @Test
     void aClientThatHasClosedItsHalfStillGetsItsAnswer() {
-        network.flow().open().ask("question").clientCloses().after(300).reply("answer").serverCloses();
+        network.flow()
+                .open()
+                .ask("question")
+                .clientCloses()
+                .after(300)
+                .reply("answer")
+                .serverCloses();
 
         CallCounts counts = network.counts();
         assertThat(counts.getSucceeded()).isEqualTo(1);

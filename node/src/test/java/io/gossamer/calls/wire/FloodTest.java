@@ -33,7 +33,9 @@ class FloodTest {
     }
 
     private static int succeeded(CallReport report) {
-        return report.getRowsList().stream().mapToInt(row -> row.getCounts().getSucceeded()).sum();
+        return report.getRowsList().stream()
+                .mapToInt(row -> row.getCounts().getSucceeded())
+                .sum();
     }
 
     @Test
@@ -77,7 +79,8 @@ class FloodTest {
     @Tag("slow")
     void allFloodsAtOnceFitIntoTheHelpersHeap() throws Exception {
         String script = Files.readString(Path.of("src/main/distribution/bin/gossamer"));
-        Matcher heap = Pattern.compile("(?s)= calls-helper ].*?(-Xmn\\w+) (-Xmx\\w+)").matcher(script);
+        Matcher heap =
+                Pattern.compile("(?s)= calls-helper ].*?(-Xmn\\w+) (-Xmx\\w+)").matcher(script);
         assertThat(heap.find()).isTrue();
         Process flood = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -38,7 +38,8 @@ public final class Flow {
         return this;
     }
 
-    static byte[] packet(Endpoint from, Endpoint to, int flags, int sequence, int acknowledged, String data, int missing) {
+    static byte[] packet(
+            Endpoint from, Endpoint to, int flags, int sequence, int acknowledged, String data, int missing) {
         ByteBuffer segment = ByteBuffer.allocate(32 + data.length())
                 .putShort((short) from.port())
                 .putShort((short) to.port())
@@ -104,7 +105,8 @@ public final class Flow {
      * {@code <} for the server, and then FIN, RST, or the length and the captured bytes.
      */
     public static List<String> transcript(String name) {
-        try (InputStream input = Objects.requireNonNull(Flow.class.getResourceAsStream("/calls/" + name + ".txt"), name)) {
+        try (InputStream input =
+                Objects.requireNonNull(Flow.class.getResourceAsStream("/calls/" + name + ".txt"), name)) {
             return new String(input.readAllBytes(), ISO_8859_1).lines().toList();
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
@@ -126,11 +128,13 @@ public final class Flow {
     }
 
     private static String unescape(String text) {
-        return ESCAPE.matcher(text).replaceAll(found -> Matcher.quoteReplacement(switch (found.group(1)) {
-            case "r" -> "\r";
-            case "n" -> "\n";
-            case "\\" -> "\\";
-            default -> Character.toString(Integer.parseInt(found.group(1), 16));
-        }));
+        return ESCAPE.matcher(text)
+                .replaceAll(found -> Matcher.quoteReplacement(
+                        switch (found.group(1)) {
+                            case "r" -> "\r";
+                            case "n" -> "\n";
+                            case "\\" -> "\\";
+                            default -> Character.toString(Integer.parseInt(found.group(1), 16));
+                        }));
     }
 }

@@ -19,13 +19,16 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class Network {
     /** @param length before it was cut */
+    @SuppressWarnings("ArrayRecordComponent") // Frames are never compared.
     record Frame(byte[] bytes, int length, long micros) {}
 
     static final int TCP = 6;
     static final int UDP = 17;
 
     private static final List<HostAddress> OWN = List.of(
-            end("10.0.0.1", 0).address(), end("fd00::1", 0).address(), end("127.0.0.1", 0).address());
+            end("10.0.0.1", 0).address(),
+            end("fd00::1", 0).address(),
+            end("127.0.0.1", 0).address());
 
     final ConnectionTable table = new ConnectionTable(new Host() {
         @Override
@@ -82,7 +85,9 @@ public final class Network {
     /** @param missing how many bytes at the end were sent, but are not given */
     void send(byte[] packet, int missing) {
         Frame frame = new Frame(
-                Arrays.copyOf(packet, Math.min(packet.length, WireLimits.CAPTURED_BYTES)), packet.length + missing, micros++);
+                Arrays.copyOf(packet, Math.min(packet.length, WireLimits.CAPTURED_BYTES)),
+                packet.length + missing,
+                micros++);
         if (held == null) {
             add(frame);
         } else {
@@ -98,17 +103,35 @@ public final class Network {
         byte[] source = from.address().toInetAddress().getAddress();
         ByteBuffer packet = ByteBuffer.allocate((source.length == 4 ? 20 : 40) + payload.length);
         if (source.length == 4) {
-            packet.putShort((short) 0x4500).putShort((short) (packet.capacity() + missing)).putInt(0x4000);
+            packet.putShort((short) 0x4500)
+                    .putShort((short) (packet.capacity() + missing))
+                    .putInt(0x4000);
             packet.put((byte) 64).put((byte) protocol).putShort((short) 0);
         } else {
-            packet.putInt(0x6000_0000).putShort((short) (payload.length + missing)).put((byte) protocol).put((byte) 64);
+            packet.putInt(0x6000_0000)
+                    .putShort((short) (payload.length + missing))
+                    .put((byte) protocol)
+                    .put((byte) 64);
         }
-        return packet.put(source).put(to.address().toInetAddress().getAddress()).put(payload).array();
+        return packet.put(source)
+                .put(to.address().toInetAddress().getAddress())
+                .put(payload)
+                .array();
     }
 
     static byte[] udp(Endpoint from, Endpoint to, byte[] data) {
-        ByteBuffer datagram = ByteBuffer.allocate(8 + data.length).putShort((short) from.port()).putShort((short) to.port());
-        return ip(from, to, UDP, datagram.putShort((short) datagram.capacity()).putShort((short) 0).put(data).array(), 0);
+        ByteBuffer datagram = ByteBuffer.allocate(8 + data.length)
+                .putShort((short) from.port())
+                .putShort((short) to.port());
+        return ip(
+                from,
+                to,
+                UDP,
+                datagram.putShort((short) datagram.capacity())
+                        .putShort((short) 0)
+                        .put(data)
+                        .array(),
+                0);
     }
 
     /** A query if the status is negative. A reply with the status 0 gives the address 10.0.0.2. */
@@ -121,7 +144,11 @@ public final class Network {
         }
         message.put((byte) 0).putInt(0x0001_0001);
         if (status == 0) {
-            message.putShort((short) 0xc00c).putInt(0x0001_0001).putInt(60).putShort((short) 4).putInt(0x0a00_0002);
+            message.putShort((short) 0xc00c)
+                    .putInt(0x0001_0001)
+                    .putInt(60)
+                    .putShort((short) 4)
+                    .putInt(0x0a00_0002);
         }
         return Arrays.copyOf(message.array(), message.position());
     }
