@@ -14,6 +14,9 @@ final class Connection {
     /** A packet whose numbers are further off than this is not of this connection. */
     private static final int DISTANCE_MAX = 1 << 30;
 
+    /** So many bytes may be seen before the SYN that they follow. */
+    private static final int OVERTAKING_MAX = 1 << 16;
+
     private enum State {
         CONNECTING,
         /** It has been counted as a failure, but may still open. */
@@ -95,7 +98,9 @@ final class Connection {
 
     /** Whether a SYN is the one that opened it, and not that of a new connection between the same ports. */
     boolean beganWith(Packet syn) {
-        return isNew && syn.sequence == synSequence;
+        int ahead = clientNext - syn.sequence;
+        boolean overtaken = ahead > 0 && ahead < OVERTAKING_MAX && syn.micros - startMicros < WireLimits.SHORT_LIFE;
+        return isNew ? syn.sequence == synSequence : overtaken;
     }
 
     boolean isConnecting() {
@@ -191,7 +196,11 @@ final class Connection {
         if (closes && state == State.OPEN) {
             state = State.CLOSED;
             boolean reset = packet.has(Packet.RST);
-            conversation.onClose(!fromClient, reset, !fromClient && !reset && packet.acknowledged - requestStart <= 0, packet.micros);
+            conversation.onClose(
+                    !fromClient,
+                    reset,
+                    !fromClient && !reset && packet.acknowledged - requestStart <= 0,
+                    packet.micros);
             if (isNew && conversation.hasSpoken()) {
                 row(packet.micros).addClosed(packet.micros - startMicros, conversation.turns(), !fromClient);
             }
@@ -274,6 +283,10 @@ final class Connection {
     /** Notes which side spoke first. */
     void noteGreeting(boolean byServer) {
         table.servers.add(server).speaksFirst = byServer;
+    }
+
+    PathPatterns patterns() {
+        return table.patterns;
     }
 
     String route(String pattern, boolean exists, long nowMicros) {
