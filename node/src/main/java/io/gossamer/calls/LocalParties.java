@@ -92,8 +92,8 @@ final class LocalParties {
         // Root and the top control group are shared by many programs.
         found.byOwner().entrySet().stream()
                 .filter(each -> each.getKey().getUid() != 0 || each.getKey().getCgroup() > 1)
-                .forEach(each ->
-                        byCreator.merge(creator(each.getKey()), each.getValue(), (one, other) -> one.equals(other) ? one : ""));
+                .forEach(each -> byCreator.merge(
+                        creator(each.getKey()), each.getValue(), (one, other) -> one.equals(other) ? one : ""));
         found.byAddress()
                 .forEach((address, program) ->
                         containers.put(Addresses.canonical(address), new Named(program, nowMillis)));

@@ -1,11 +1,11 @@
 package io.gossamer.calls;
 
-import io.gossamer.topology.Product;
 import io.gossamer.inventory.LocalCallers;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallReport;
 import io.gossamer.proto.CallWindow;
 import io.gossamer.topology.CallTotals;
+import io.gossamer.topology.Product;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +71,8 @@ final class WindowBuilder {
                 > 0;
         // Many libraries connect two sockets of their own over loopback, to wake a thread.
         boolean socketPair = listener.isEmpty() && Addresses.isLoopback(dialled) && row.getPort() >= RANDOM_PORT_MIN;
-        if (dialled.isEmpty() || socketPair
+        if (dialled.isEmpty()
+                || socketPair
                 || (listener.isEmpty() && host.isPresent() && ownPorts.contains(row.getPort()))
                 || (localCaller.isEmpty() && listener.isEmpty() && (host.isEmpty() || !answers))) {
             return Optional.empty();

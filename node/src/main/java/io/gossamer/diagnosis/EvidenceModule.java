@@ -1,7 +1,5 @@
 package io.gossamer.diagnosis;
 
-import io.gossamer.diagnosis.evidence.RecentCalls;
-import io.gossamer.proto.CallWindow;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
@@ -16,12 +14,14 @@ import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.evidence.EvidenceFrames;
 import io.gossamer.diagnosis.evidence.EvidenceJournal;
 import io.gossamer.diagnosis.evidence.EvidenceReader;
+import io.gossamer.diagnosis.evidence.RecentCalls;
 import io.gossamer.diagnosis.evidence.WorkloadFrames;
 import io.gossamer.history.changes.ChangeLog;
 import io.gossamer.history.hosts.HostsModule;
 import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.inventory.Platform;
 import io.gossamer.mirror.HostQuery;
+import io.gossamer.proto.CallWindow;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.EvidencePage;
 import io.gossamer.proto.EvidenceShardGrpc;
@@ -95,7 +95,9 @@ public final class EvidenceModule implements NodeModule {
         evaluations.subscribe(this::saveAlerts);
         WorkloadFrames workloads = new WorkloadFrames(platform, EvidenceFrames::withoutQuotation);
         evaluations.subscribe(picture -> saveWorkloads(workloads, picture.wallUnixMillis()));
-        EvidenceRecorder.attach(programs, calls,
+        EvidenceRecorder.attach(
+                programs,
+                calls,
                 platform,
                 telemetry,
                 changes,

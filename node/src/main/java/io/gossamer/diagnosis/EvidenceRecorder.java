@@ -1,6 +1,5 @@
 package io.gossamer.diagnosis;
 
-import io.gossamer.proto.CallWindow;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.core.events.Topic;
 import io.gossamer.diagnosis.evidence.EvidenceFrames;
@@ -8,6 +7,7 @@ import io.gossamer.diagnosis.evidence.WorkloadFrames;
 import io.gossamer.history.changes.ChangeLog;
 import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.inventory.Platform;
+import io.gossamer.proto.CallWindow;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.ProbeWindow;

@@ -57,7 +57,8 @@ final class CallAssessments {
                 if (assessment instanceof Assessment.Troubled) {
                     troubled.addAll(List.of(pair.caller(), pair.callee()));
                     pair.nodes().stream()
-                            .filter(node -> pair.any(Calls::getFromUnknown) && node.requests().getFailed() > 0)
+                            .filter(node -> pair.any(Calls::getFromUnknown)
+                                    && node.requests().getFailed() > 0)
                             .forEach(node -> failingHosts.add(node.node()));
                 }
             }
@@ -68,8 +69,10 @@ final class CallAssessments {
             // Calls that fail explain those that stop, and a caller's own requests say more than either.
             boolean explained = !before
                     && pair.any(calls -> calls.getStoppedMillis() > 0)
-                    && (troubled.contains(pair.caller()) || troubled.contains(pair.callee()) || pair.nodes().stream().allMatch(node -> failingHosts.contains(node.node()))
-|| symptoms.isMeasured(pair));
+                    && (troubled.contains(pair.caller())
+                            || troubled.contains(pair.callee())
+                            || pair.nodes().stream().allMatch(node -> failingHosts.contains(node.node()))
+                            || symptoms.isMeasured(pair));
             if (!explained && !pair.any(Calls::getFromOutside)) {
                 found.merge(id, StoppedCalls.assess(pair, all, before, unixMillis), CallSymptoms::worse);
             }

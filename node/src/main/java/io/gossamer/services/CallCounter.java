@@ -1,9 +1,9 @@
 package io.gossamer.services;
 
-import io.gossamer.services.calls.CallLimits;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.ServiceHealthReport.Calls;
 import io.gossamer.services.calls.CallJudge;
+import io.gossamer.services.calls.CallLimits;
 import io.gossamer.services.calls.FailureText;
 import io.gossamer.services.calls.JudgedCalls;
 import io.gossamer.topology.ServiceId;
@@ -113,12 +113,12 @@ final class CallCounter {
                 .setCaller(key.caller())
                 .setFromOutside(pair.latest.caller().getKind() == CallParty.Kind.OUTSIDE)
                 .setFromUnknown(pair.latest.caller().getKind() == CallParty.Kind.HOST)
-.setToOutside(pair.latest.callee().getKind() == CallParty.Kind.OUTSIDE)
+                .setToOutside(pair.latest.callee().getKind() == CallParty.Kind.OUTSIDE)
                 .setProtocol(habit.protocol())
                 .setUsualPerSecond((float) habit.usualPerSecond())
                 .setRecentPerSecond((float) habit.recentPerSecond())
                 .setPolls(habit.polls())
-.setRunningMillis((int) Math.min(Integer.MAX_VALUE, habit.runningMillis()));
+                .setRunningMillis((int) Math.min(Integer.MAX_VALUE, habit.runningMillis()));
         boolean described = nowMillis - pair.failedMillis < DESCRIBED_MILLIS || pair.counter.isNoteworthy(nowMillis);
         pair.failed.filter(any -> described).map(JudgedCalls::failures).ifPresent(failures -> failures.commonest()
                 .ifPresent(commonest -> calls.setFailure(FailureText.of(commonest, key.caller(), habit.protocol()))
@@ -126,15 +126,18 @@ final class CallCounter {
                         .setLostOperation(failures.operation())
                         .setLostOperationShare((float) failures.operationLostShare())));
         pair.stalled
-                .filter(any -> nowMillis - pair.stalledMillis < DESCRIBED_MILLIS || pair.counter.isNoteworthy(nowMillis))
+                .filter(any ->
+                        nowMillis - pair.stalledMillis < DESCRIBED_MILLIS || pair.counter.isNoteworthy(nowMillis))
                 .map(JudgedCalls::delays)
                 .ifPresent(delays -> calls.setHanging(2 * delays.hanging() > delays.stalled() ? delays.hanging() : 0)
                         .setSlowMillis((float) delays.millis())
                         .setUsualMillis((float) delays.usualMillis()));
-        pair.latest.stop().filter(stop -> nowMillis - pair.seenMillis < UNSEEN_MILLIS / 4).ifPresent(stop -> calls.setStoppedMillis(
-                        (int) Math.min(Integer.MAX_VALUE, stop.lastedMillis()))
-                .setStopReason(stop.reason())
-                .setAwaitsWork(stop.awaitsWork()));
+        pair.latest
+                .stop()
+                .filter(stop -> nowMillis - pair.seenMillis < UNSEEN_MILLIS / 4)
+                .ifPresent(stop -> calls.setStoppedMillis((int) Math.min(Integer.MAX_VALUE, stop.lastedMillis()))
+                        .setStopReason(stop.reason())
+                        .setAwaitsWork(stop.awaitsWork()));
         return calls.build();
     }
 }

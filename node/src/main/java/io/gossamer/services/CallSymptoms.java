@@ -54,15 +54,17 @@ final class CallSymptoms {
                     .add(requests);
             requests.getProgramsList().stream()
                     .filter(program -> !program.equals(requests.getService()))
-                    .forEach(program ->
-                            counted.computeIfAbsent(program, first -> new ArrayList<>()).add(requests));
+                    .forEach(program -> counted.computeIfAbsent(program, first -> new ArrayList<>())
+                            .add(requests));
         });
     }
 
     /** Of two assessments of one condition, the one that decides. */
     static Assessment worse(Assessment one, Assessment other) {
-        Comparator<Assessment> order = Comparator.comparingInt((Assessment each) ->
-                        WORST_FIRST.contains(each.getClass()) ? -WORST_FIRST.indexOf(each.getClass()) : -WORST_FIRST.size())
+        Comparator<Assessment> order = Comparator.comparingInt(
+                        (Assessment each) -> WORST_FIRST.contains(each.getClass())
+                                ? -WORST_FIRST.indexOf(each.getClass())
+                                : -WORST_FIRST.size())
                 .thenComparing(each -> each instanceof Assessment.Troubled troubled
                         && troubled.symptom().ripe())
                 .thenComparingDouble(each -> each instanceof Assessment.Troubled troubled
@@ -120,7 +122,11 @@ final class CallSymptoms {
 
     private double usualPerSecond(Requests requests) {
         double slotSeconds = config.step().toMillis() * SymptomLimits.STEPS_PER_SLOT / 1e3;
-        return requests.getCountSlotsList().stream().mapToDouble(count -> count).average().orElse(0) / slotSeconds;
+        return requests.getCountSlotsList().stream()
+                        .mapToDouble(count -> count)
+                        .average()
+                        .orElse(0)
+                / slotSeconds;
     }
 
     private boolean standsForUsers(CallPair pair) {
@@ -136,9 +142,7 @@ final class CallSymptoms {
                 .filter(other -> other.usualPerSecond() >= CallLimits.STEADY_PER_SECOND || other.any(Calls::getPolls))
                 .filter(other -> !isMeasured(other))
                 .toList();
-        return pair.any(Calls::getToOutside)
-                ? losers.stream().anyMatch(this::holdsUpOtherCalls)
-                : !losers.isEmpty();
+        return pair.any(Calls::getToOutside) ? losers.stream().anyMatch(this::holdsUpOtherCalls) : !losers.isEmpty();
     }
 
     /** The effect of an outside server shows in what its caller no longer does. */
@@ -158,8 +162,10 @@ final class CallSymptoms {
                 && !worst.getLostOperation().isEmpty()
                 && !worst.getProtocol().equals("dns")
                 && worst.getLostOperationShare() > 2 * counts.share();
-        // One failure may cost many calls, and the steps before it still succeed. So the missing successes may say more.
-        boolean ofPair = errors && counts.share() >= LOSS_SHARE_MIN && pair.lostShare() > Math.max(0.5, 2 * counts.share());
+        // One failure may cost many calls, and the steps before it still succeed. So the missing successes may say
+        // more.
+        boolean ofPair =
+                errors && counts.share() >= LOSS_SHARE_MIN && pair.lostShare() > Math.max(0.5, 2 * counts.share());
         String loss = ofOperation || ofPair
                 ? (ofPair
                                 ? percent(pair.lostShare()) + " of"
@@ -195,7 +201,10 @@ final class CallSymptoms {
                 counts.process(),
                 counts.parts().stream()
                         .map(part -> new Symptom.Part(
-                                part.node(), part.bad(), part.bad() == 0 ? "its" + calls + " are well" : loss, List.of()))
+                                part.node(),
+                                part.bad(),
+                                part.bad() == 0 ? "its" + calls + " are well" : loss,
+                                List.of()))
                         .toList());
     }
 

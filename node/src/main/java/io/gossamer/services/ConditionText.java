@@ -1,12 +1,12 @@
 package io.gossamer.services;
 
-import java.util.stream.Collectors;
-import java.util.Comparator;
 import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.text.Durations;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
 /** Puts a service's counts and their assessment into words, for somebody who asks why it did not page. */
 final class ConditionText {
@@ -27,8 +27,10 @@ final class ConditionText {
                                 pair.recentPerSecond(),
                                 pair.usualPerSecond())
                         + switch (rule) {
-                            case ERRORS -> unusual(pair.sum(calls -> calls.getCounts().getFailed()), "failed");
-                            case LATENCY -> unusual(pair.sum(calls -> calls.getCounts().getSlow()), "were very slow");
+                            case ERRORS ->
+                                unusual(pair.sum(calls -> calls.getCounts().getFailed()), "failed");
+                            case LATENCY ->
+                                unusual(pair.sum(calls -> calls.getCounts().getSlow()), "were very slow");
                             case ABSENT -> "";
                         })
                 .collect(Collectors.joining(" "));

@@ -1,15 +1,14 @@
 package io.gossamer.services;
 
-import io.gossamer.proto.CallBaselines;
-import java.util.OptionalDouble;
-import io.gossamer.proto.CallWindow;
-import io.gossamer.services.calls.JudgedCalls;
-import io.gossamer.services.calls.CallJudge;
 import com.google.protobuf.CodedOutputStream;
+import io.gossamer.proto.CallBaselines;
+import io.gossamer.proto.CallWindow;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.proto.SocketSample;
+import io.gossamer.services.calls.CallJudge;
+import io.gossamer.services.calls.JudgedCalls;
 import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.storage.trace.FairCache;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -280,7 +280,9 @@ public final class RequestCounter {
 
     /** The services that this node has a baseline of. */
     synchronized List<ServiceId> known() {
-        return Stream.concat(services.keySet().stream(), calls.known().stream()).distinct().toList();
+        return Stream.concat(services.keySet().stream(), calls.known().stream())
+                .distinct()
+                .toList();
     }
 
     /** Forgets all about a service. */
@@ -344,7 +346,9 @@ public final class RequestCounter {
     private synchronized ServiceHealthReport.Builder report() {
         ServiceHealthReport.Builder report =
                 ServiceHealthReport.newBuilder().setStepMillis((int) stepMillis).addAllRequests(describe());
-        int bytes = report.getRequestsList().stream().mapToInt(RequestCounter::bytes).sum();
+        int bytes = report.getRequestsList().stream()
+                .mapToInt(RequestCounter::bytes)
+                .sum();
         for (ServiceHealthReport.Calls pair : calls.describe(nowMillis())) {
             bytes += CodedOutputStream.computeMessageSize(ServiceHealthReport.CALLS_FIELD_NUMBER, pair);
             if (bytes <= REPORT_BYTES_MAX + CALLS_BYTES_MIN) {

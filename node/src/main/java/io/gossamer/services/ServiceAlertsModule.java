@@ -1,7 +1,5 @@
 package io.gossamer.services;
 
-import io.gossamer.proto.CallWindow;
-import io.gossamer.services.calls.JudgedCalls;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.gossamer.alerting.rule.DetectorRegistry;
@@ -19,12 +17,14 @@ import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.model.NodeId;
 import io.gossamer.network.links.LinksModule;
+import io.gossamer.proto.CallWindow;
 import io.gossamer.proto.RaftSummary;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthGrpc;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.proto.TraceSummary;
+import io.gossamer.services.calls.JudgedCalls;
 import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceId;
@@ -246,8 +246,9 @@ public final class ServiceAlertsModule implements NodeModule {
                 LOG.warn("Failed to read the services' baselines; they will be learned again: {}", failed.getMessage());
             }
         }
-        RequestCounter.Report counts = counter.step(
-                store.filter(open -> open.shortage().isEmpty() && !open.hasFailed()).isPresent()
+        RequestCounter.Report counts =
+                counter.step(store.filter(open -> open.shortage().isEmpty() && !open.hasFailed())
+                                .isPresent()
                         && !telemetry.isShedding());
         RaftSummary raft = replication.raft().getSummary();
         long now = context.clock().monotonicNanos();

@@ -1,11 +1,11 @@
 package io.gossamer.services;
 
-import io.gossamer.services.calls.JudgedCalls;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Requests;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.services.CountRing.Field;
+import io.gossamer.services.calls.JudgedCalls;
 import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.storage.trace.Peer;
@@ -302,7 +302,8 @@ final class ServiceCounter implements ShareEvidence.Counts {
         if (stalled > 0) {
             slowness.noteBad();
             stalls.noteBad();
-            int leadMillis = (int) Math.min(SymptomLimits.WINDOW_STEPS * stepMillis, calls.delays().millis());
+            int leadMillis = (int) Math.min(
+                    SymptomLimits.WINDOW_STEPS * stepMillis, calls.delays().millis());
             // A call that goes on waiting is counted in each step, and began before the first of them.
             steps.add(Field.LEAD_MILLIS, 0, steps.sum(Field.STALLED) > stalled ? 0 : leadMillis);
         }

@@ -174,14 +174,16 @@ public final class ServiceMonitor {
     private boolean isCalledAgain(String name, long retiredNanos, ServiceAlertConfig settings) {
         return retiredNanos > settings.window().toNanos()
                 && called.stream()
-                        .anyMatch(pair -> (pair.callee().equals(name) || pair.caller().equals(name))
-                                && pair.recentPerSecond() > 0);
+                        .anyMatch(pair ->
+                                (pair.callee().equals(name) || pair.caller().equals(name))
+                                        && pair.recentPerSecond() > 0);
     }
 
     /** Calls add the trouble that logs and spans do not show, but are no proof that theirs is over. */
     private static Assessment withCalls(Assessment counted, Assessment calls) {
         if (counted instanceof Assessment.Retired
- || (counted instanceof Assessment.Troubled troubled && troubled.symptom().ripe())) {
+                || (counted instanceof Assessment.Troubled troubled
+                        && troubled.symptom().ripe())) {
             return counted;
         }
         return calls instanceof Assessment.Troubled || calls instanceof Assessment.Recovering
@@ -215,7 +217,8 @@ public final class ServiceMonitor {
             List<CallPair> own = called.stream()
                     .filter(pair -> name.equals(rule == ServiceRule.ABSENT ? pair.caller() : pair.callee()))
                     .toList();
-            if (!own.isEmpty() && counted.keySet().stream().noneMatch(id -> id.name().equals(name))) {
+            if (!own.isEmpty()
+                    && counted.keySet().stream().noneMatch(id -> id.name().equals(name))) {
                 conditions.add(ExplainPagingReply.Condition.newBuilder()
                         .setService(name)
                         .setRule(rule.ruleName)
@@ -232,7 +235,11 @@ public final class ServiceMonitor {
 
     /** The names of the services that are counted. */
     synchronized List<String> names() {
-        return Stream.concat(counted.keySet().stream().map(ServiceId::name), called.stream().map(CallPair::callee)).distinct().toList();
+        return Stream.concat(
+                        counted.keySet().stream().map(ServiceId::name),
+                        called.stream().map(CallPair::callee))
+                .distinct()
+                .toList();
     }
 
     /** The symptoms of the latest evaluation. */

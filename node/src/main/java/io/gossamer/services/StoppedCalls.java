@@ -26,9 +26,7 @@ final class StoppedCalls {
     static Assessment assess(CallPair pair, List<CallPair> all, boolean before, long unixMillis) {
         Calls stopped = pair.most(Calls::getStoppedMillis);
         if (stopped.getStoppedMillis() == 0) {
-            return pair.recentPerSecond() > pair.usualPerSecond() / 4
-                    ? new Assessment.Healthy(0)
-                    : Assessment.UNKNOWN;
+            return pair.recentPerSecond() > pair.usualPerSecond() / 4 ? new Assessment.Healthy(0) : Assessment.UNKNOWN;
         }
         // The replicas on other nodes may have taken over.
         Optional<String> reason = pair.lostShare() < CallLimits.STOPPED_SHARE / 2
@@ -104,8 +102,8 @@ final class StoppedCalls {
     /** The calls a second that another client has made more since the stop. */
     private static double gained(CallPair other, Calls stopped) {
         long sinceMillis = stopped.getStoppedMillis() + CallLimits.RESTART_MILLIS;
-        return other.sum(calls -> calls.getRecentPerSecond()
-                - (calls.getRunningMillis() <= sinceMillis ? 0 : calls.getUsualPerSecond()));
+        return other.sum(calls ->
+                calls.getRecentPerSecond() - (calls.getRunningMillis() <= sinceMillis ? 0 : calls.getUsualPerSecond()));
     }
 
     private static boolean hasFallen(CallPair other, double missing) {

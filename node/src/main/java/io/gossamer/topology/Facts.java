@@ -1,11 +1,11 @@
 package io.gossamer.topology;
 
-import java.util.function.Predicate;
 import io.gossamer.proto.TopologyPart;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Collects the edges and observations of sources, and carries them between nodes. Not thread-safe. */

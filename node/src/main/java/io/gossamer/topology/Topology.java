@@ -484,7 +484,8 @@ public final class Topology {
 
     /** Where the trouble of an entity shows: at its instances, and at the callers that measure it. */
     public List<Entity> starts(Entity entity) {
-        List<Entity> callers = entity.isService() ? ends(Entity.service(entity.name()), Edge.Kind.MEASURED_AT) : List.of();
+        List<Entity> callers =
+                entity.isService() ? ends(Entity.service(entity.name()), Edge.Kind.MEASURED_AT) : List.of();
         return Stream.concat(
                         resolve(entity).stream().filter(own -> callers.isEmpty() || !own.equals(entity)),
                         callers.stream())

@@ -163,7 +163,7 @@ class WindowBuilderTest {
                         row("10.0.0.1", "10.0.0.2", 5432).setOwner(DAEMON),
                         row("10.0.0.1", "10.0.0.3", 7404),
                         row("127.0.0.1", "127.0.0.1", 41_891).setOwner(WORKER),
- row("not an address", "neither", 1)))
+                        row("not an address", "neither", 1)))
                 .isEmpty();
     }
 

@@ -26,8 +26,8 @@ class CallSymptomsTest {
             system -> system.pair("api", "broker").calls(10, 1).open(1, 0);
     private static final Consumer<CalledSystem> QUEUE = PRODUCER.andThen(
             system -> system.pair("worker", "broker").calls(10, 90).open(1, 1).waits(1, 0.05));
-    private static final Consumer<CalledSystem> VISITORS =
-            system -> system.pair(OUTSIDE, "nginx").protocol("tls").calls(15, 30).closes(4, 300, 4, false);
+    private static final Consumer<CalledSystem> VISITORS = system ->
+            system.pair(OUTSIDE, "nginx").protocol("tls").calls(15, 30).closes(4, 300, 4, false);
 
     private static CalledSystem after(int seed, Consumer<CalledSystem> healthy) throws ConfigException {
         CalledSystem system = new CalledSystem(seed, Map.of()).run(180, healthy);
@@ -45,7 +45,11 @@ class CallSymptomsTest {
             throws ConfigException {
         for (int seed = 0; seed < SEEDS; seed++) {
             CalledSystem system = after(seed, healthy).run(withinSeconds, broken);
-            assertThat(system.summaries()).as("seed %d", seed).singleElement().asString().matches(summary);
+            assertThat(system.summaries())
+                    .as("seed %d", seed)
+                    .singleElement()
+                    .asString()
+                    .matches(summary);
             assertThat(system.ripe()).as("seed %d", seed).singleElement().satisfies(symptom -> assertThat(
                             Impact.loss(symptom) >= 0.5)
                     .as("whether %s is critical", symptom)
@@ -85,7 +89,8 @@ class CallSymptomsTest {
                 system -> system.pair("worker", "db").protocol("postgresql").calls("SELECT", 200, 1);
         raises(
                 reads.andThen(system -> system.pair("worker", "db").calls("INSERT", 3, 2)),
-                reads.andThen(system -> system.pair("worker", "db").fails(REJECTED, "42501", "permission denied", "", 3)),
+                reads.andThen(
+                        system -> system.pair("worker", "db").fails(REJECTED, "42501", "permission denied", "", 3)),
                 70,
                 true,
                 "\\d+% of INSERT calls from worker to db are lost: it answers worker with \"permission denied\"");
@@ -141,7 +146,10 @@ class CallSymptomsTest {
     @Test
     void aSlowProviderBehindSessionTicketsWarns() throws Exception {
         raises(
-                system -> system.pair("worker", "pay.example.org").protocol("tls").calls(2, 5).closes(2, 150, 1, false),
+                system -> system.pair("worker", "pay.example.org")
+                        .protocol("tls")
+                        .calls(2, 5)
+                        .closes(2, 150, 1, false),
                 system -> system.pair("worker", "pay.example.org").calls(1, 5).closes(1, 15_000, 1, false),
                 40,
                 false,
@@ -151,7 +159,8 @@ class CallSymptomsTest {
     @Test
     void anOutsideServerThatStopsItsCallersWorkPages() throws Exception {
         raises(
-                QUERIES.andThen(system -> system.pair("worker", "pay.example.org").calls(2, 80)),
+                QUERIES.andThen(
+                        system -> system.pair("worker", "pay.example.org").calls(2, 80)),
                 system -> system.pair("worker", "pay.example.org").fails(REFUSED, 2),
                 40,
                 true,
@@ -273,23 +282,33 @@ class CallSymptomsTest {
     void workThatEndsIsQuiet() throws Exception {
         isQuiet(QUERIES, 600, system -> {});
         isQuiet(QUEUE, 600, system -> system.pair("worker", "broker").open(1, 1).waits(1, system.seconds));
-        Consumer<CalledSystem> cache = system -> system.pair("web", "redis").protocol("redis").calls(30, 0.2);
+        Consumer<CalledSystem> cache =
+                system -> system.pair("web", "redis").protocol("redis").calls(30, 0.2);
         isQuiet(
-                cache.andThen(system -> system.pair("worker", "redis").protocol("redis").calls(10, 0.2).open(1, 1)),
+                cache.andThen(system -> system.pair("worker", "redis")
+                        .protocol("redis")
+                        .calls(10, 0.2)
+                        .open(1, 1)),
                 600,
-                cache.andThen(system -> system.pair("worker", "redis").calls(0.5, 0.2).open(1, 1)));
+                cache.andThen(
+                        system -> system.pair("worker", "redis").calls(0.5, 0.2).open(1, 1)));
     }
 
     @Test
     void aConsumerThatIsReplacedByAnotherIsQuiet() throws Exception {
-        isQuiet(QUEUE, 400, PRODUCER.andThen(system -> system.pair("worker2", "broker").calls(10, 90).open(1, 1)));
+        isQuiet(QUEUE, 400, PRODUCER.andThen(system -> system.pair("worker2", "broker")
+                .calls(10, 90)
+                .open(1, 1)));
     }
 
     @Test
     void longPollsAndOneLongQueryAreQuiet() throws Exception {
-        Consumer<CalledSystem> polls = system -> system.pair(OUTSIDE, "nginx").calls(0.4, 25_000).waits(10, 12);
-        isQuiet(VISITORS.andThen(polls), 300, polls.andThen(system -> system.pair(OUTSIDE, "nginx").calls(1, 30)));
-        isQuiet(QUERIES, 200, QUERIES.andThen(system -> system.pair("worker", "db").waits(1, system.seconds)));
+        Consumer<CalledSystem> polls =
+                system -> system.pair(OUTSIDE, "nginx").calls(0.4, 25_000).waits(10, 12);
+        isQuiet(VISITORS.andThen(polls), 300, polls.andThen(system -> system.pair(OUTSIDE, "nginx")
+                .calls(1, 30)));
+        isQuiet(QUERIES, 200, QUERIES.andThen(system -> system.pair("worker", "db")
+                .waits(1, system.seconds)));
     }
 
     @Test
@@ -314,13 +333,16 @@ class CallSymptomsTest {
         system.counter.retire(ServiceId.of("db"));
         system.monitor.retire(ServiceId.of("db"));
         assertThat(system.run(600, rejected).monitor.symptoms()).isEmpty();
-        assertThat(system.run(180, QUERIES).run(60, each -> each.pair("worker", "db").fails(REFUSED, 5)).ripe())
+        assertThat(system.run(180, QUERIES)
+                        .run(60, each -> each.pair("worker", "db").fails(REFUSED, 5))
+                        .ripe())
                 .hasSize(1);
     }
 
     @Test
     void whatIsUsualSurvivesARestartOfTheDaemon() throws Exception {
-        Consumer<CalledSystem> chronic = system -> system.pair("api", "db").calls(20, 2).fails(REFUSED, 10);
+        Consumer<CalledSystem> chronic =
+                system -> system.pair("api", "db").calls(20, 2).fails(REFUSED, 10);
         CalledSystem before = after(1, QUERIES.andThen(chronic));
         CalledSystem system = new CalledSystem(2, Map.of());
         system.counter.restoreCalls(before.counter.callBaselines(), system.window());

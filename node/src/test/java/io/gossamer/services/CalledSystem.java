@@ -154,7 +154,7 @@ final class CalledSystem implements Clock {
         CallWindow.Builder window = CallWindow.newBuilder()
                 .setDurationMillis(1_000 * WINDOW_SECONDS)
                 .setAtMillis(wallMillis())
-.setWatchedShare(1)
+                .setWatchedShare(1)
                 .setIncomplete(incomplete);
         pairs.forEach((ends, pair) -> window.addPairsBuilder()
                 .setCaller(party(ends.get(0)))

@@ -30,8 +30,9 @@ class CallPagingIT {
     void aStoreThatRejectsWritesPagesWithItsOwnWords() throws IOException {
         try (IsolatedHost host = new IsolatedHost("redis-server", "python3", "curl")) {
             host.start(6379, "redis-server --bind 127.0.0.1 --save '' --dir /mnt");
-            host.run(IsolatedHost.as(65_534) + GOSSAMER
-                    + "init --calls --config /mnt/web.yaml --data-dir /mnt/web --bind 127.0.0.1 --set api.authentication=false");
+            host.run(
+                    IsolatedHost.as(65_534) + GOSSAMER
+                            + "init --calls --config /mnt/web.yaml --data-dir /mnt/web --bind 127.0.0.1 --set api.authentication=false");
             host.start(
                     0,
                     IsolatedHost.as(65_534) + "--inh-caps +net_raw --ambient-caps +net_raw " + GOSSAMER

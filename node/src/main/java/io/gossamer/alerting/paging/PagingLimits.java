@@ -60,7 +60,8 @@ public final class PagingLimits {
                 : cause.getRule().equals(INCIDENT_RULE) && !alert.getRule().equals(FLOOD_RULE)
                         ? 0
                         : alert.getRule().equals(ERRORS_RULE) && !alert.hasUnjudgedSince() && !alert.hasClearSince()
-                        ? FAILURES_LOOK_BACK_NANOS : WINDOW_LOOK_BACK_NANOS;
+                                ? FAILURES_LOOK_BACK_NANOS
+                                : WINDOW_LOOK_BACK_NANOS;
         return !cause.hasResolvedAt() || nowNanos - cause.getResolvedAt().getStateNanos() < lookBack;
     }
 }

@@ -53,7 +53,8 @@ final class PagingRound implements Paging.Context {
     void add(AlertRecord alert, List<String> causes, List<Relation> relations) {
         AlertRecord before = incidents.view().open().getOrDefault(alert.getId(), alert);
         // The incidents have seen the alert as it was. Its cause may have to rise with it, or be replaced.
-        boolean wasLinked = !before.getCauseId().isEmpty() && !before.getCauseId().equals(before.getInhibitedBy());
+        boolean wasLinked =
+                !before.getCauseId().isEmpty() && !before.getCauseId().equals(before.getInhibitedBy());
         boolean changed = causes.isEmpty()
                 ? wasLinked
                 : !Paging.isDue(before) || !Severities.isAtLeast(before.getSeverity(), alert.getSeverity());
@@ -114,7 +115,9 @@ final class PagingRound implements Paging.Context {
         if (!causes.isEmpty()) {
             incidents.view().resolved().stream()
                     .filter(ended -> !ended.getCauseId().equals(ended.getInhibitedBy())
-                            && (entries.containsKey(ended.getCauseId()) || causes.contains(ended.getCauseId()) || causes.contains(ended.getId())))
+                            && (entries.containsKey(ended.getCauseId())
+                                    || causes.contains(ended.getCauseId())
+                                    || causes.contains(ended.getId())))
                     .forEach(ended -> find(ended.getCauseId()).ifPresent(cause -> related.link(ended, cause)));
         }
         return related;

@@ -1,6 +1,7 @@
 package io.gossamer.calls.protocol;
 
 import io.gossamer.proto.CallFailures;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the request lines and the statuses of HTTP/1 (RFC 9112). It quotes nothing. */
@@ -11,6 +12,9 @@ final class Http implements Recogniser {
     private static final int SWITCHING_PROTOCOLS = 101;
     private static final int NOT_MODIFIED = 304;
     private static final int REQUEST_TIMEOUT = 408;
+
+    /** Any client can get these, by its method or its version. */
+    private static final Set<Integer> UNSUPPORTED = Set.of(501, 505);
 
     /** Of the request that awaits its status. It is empty if the request line was not seen. */
     private @Nullable String method;
@@ -104,7 +108,11 @@ final class Http implements Recogniser {
     /** Many sites redirect every unknown page, so that does not show that a page exists. */
     static void count(String method, int status, Turn turn) {
         if (status >= 400) {
-            turn.fail(status >= 500 ? CallFailures.Kind.ERROR : CallFailures.Kind.REJECTED, Integer.toString(status));
+            turn.fail(
+                    status >= 500 && !UNSUPPORTED.contains(status)
+                            ? CallFailures.Kind.ERROR
+                            : CallFailures.Kind.REJECTED,
+                    Integer.toString(status));
         } else if (status < 300 || status == NOT_MODIFIED || !(method.equals("GET") || method.equals("HEAD"))) {
             turn.confirmRoute();
         }

@@ -318,7 +318,10 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case SURGE -> "load";
             case CHANGED -> "change";
             case STEP -> "series";
-            default -> observation.isMessage() ? "logs" : observation.describesCallee() || observation.is(Kind.CALLS_STOPPED) ? "calls" : "sockets";
+            default ->
+                observation.isMessage()
+                        ? "logs"
+                        : observation.describesCallee() || observation.is(Kind.CALLS_STOPPED) ? "calls" : "sockets";
         };
     }
 
@@ -332,7 +335,10 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             return other + " " + seen.quotation();
         }
         if (seen.is(Kind.REFUSED, Kind.UNRESOLVED) && !seen.isMessage()) {
-            return name + (seen.is(Kind.REFUSED) ? " had " + connections(seen) + " to " + other + " refused" : " cannot resolve " + other);
+            return name
+                    + (seen.is(Kind.REFUSED)
+                            ? " had " + connections(seen) + " to " + other + " refused"
+                            : " cannot resolve " + other);
         }
         return switch (seen.kind()) {
             case TURNED_AWAY, REJECTED, BAD_STATUS -> other + " fails the calls of " + name;
@@ -340,7 +346,10 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                 String.format(
                         Locale.ROOT,
                         "%s makes %.1f calls a second to %s, usually %.1f",
-                        name, seen.value(), other, seen.usual());
+                        name,
+                        seen.value(),
+                        other,
+                        seen.usual());
             case HOGS -> name + " uses " + Phrases.percent(Math.min(1, seen.value())) + " of its host's CPU";
             case LOOKS_UP -> name + " waits for the replies of " + other + " to its lookups";
             case LOST, SHORTAGE, DEGRADED, CRASHED, CHANGED, CHARGED, NAMED -> seen.quotation();

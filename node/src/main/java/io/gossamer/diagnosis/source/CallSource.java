@@ -70,7 +70,8 @@ public final class CallSource implements Source {
                         && !row.getCallee().getName().contains(":")) {
                     outsideNames.put(call.callee(), row.getCallee().getName());
                 }
-                boolean known = calls.delays().usualMillis() > 0 || calls.habit().polls();
+                boolean known =
+                        calls.delays().usualMillis() > 0 || calls.habit().polls();
                 (known && calls.watchedShare() == 1 ? timed : untimed).add(call.callee());
             }
             addFailures(calls, nowMillis);
@@ -80,13 +81,16 @@ public final class CallSource implements Source {
         timed.removeAll(untimed);
         measured = timed;
         latestMillis = nowMillis;
-        callsMillis.values().removeIf(millis -> callsMillis.size() > ENTRIES_MAX || nowMillis - millis > Inquiry.HISTORY_MILLIS);
+        callsMillis
+                .values()
+                .removeIf(millis -> callsMillis.size() > ENTRIES_MAX || nowMillis - millis > Inquiry.HISTORY_MILLIS);
         outsideNames.values().removeIf(name -> outsideNames.size() > ENTRIES_MAX);
         runs.values().removeIf(run -> runs.size() > ENTRIES_MAX || isOver(run.seen(), nowMillis));
     }
 
     private static boolean isOver(Observation run, long nowMillis) {
-        return nowMillis - run.lastMillis() > Math.max(PAUSE_MILLIS, Math.min(4 * PAUSE_MILLIS, (run.lastMillis() - run.onsetMillis()) / 2));
+        return nowMillis - run.lastMillis()
+                > Math.max(PAUSE_MILLIS, Math.min(4 * PAUSE_MILLIS, (run.lastMillis() - run.onsetMillis()) / 2));
     }
 
     private Entity caller(CallParty party) {
@@ -112,7 +116,7 @@ public final class CallSource implements Source {
                     case REFUSED -> lookup ? Kind.LOOKS_UP : Kind.REFUSED;
                     case UNREACHABLE -> lookup ? Kind.LOOKS_UP : Kind.UNANSWERED;
                     case ABANDONED -> Kind.WAITS;
- case DROPPED -> FailureText.isShutOut(failures) ? Kind.REJECTED : Kind.TURNED_AWAY;
+                    case DROPPED -> FailureText.isShutOut(failures) ? Kind.REJECTED : Kind.TURNED_AWAY;
                     default ->
                         lookup && !failures.getOperation().isEmpty()
                                 ? Kind.UNRESOLVED
@@ -122,29 +126,37 @@ public final class CallSource implements Source {
                                                 ? Kind.REJECTED
                                                 : Kind.TURNED_AWAY;
                 };
-        Entity callee = kind == Kind.UNRESOLVED
-                ? Entity.endpoint(node, failures.getOperation(), 0)
-                : endpoint(calls.callee());
+        Entity callee =
+                kind == Kind.UNRESOLVED ? Entity.endpoint(node, failures.getOperation(), 0) : endpoint(calls.callee());
         boolean worded = List.of(Kind.WAITS, Kind.BAD_STATUS, Kind.REJECTED, Kind.TURNED_AWAY)
                 .contains(kind);
         extend(
                 calls,
                 callee,
                 kind,
-                worded ? FailureText.of(failures, CallJudge.nameOf(calls.caller()), calls.habit().protocol()) : "",
+                worded
+                        ? FailureText.of(
+                                failures,
+                                CallJudge.nameOf(calls.caller()),
+                                calls.habit().protocol())
+                        : "",
                 failures.getCount(),
                 nowMillis);
     }
 
     private void addDelays(JudgedCalls calls, long nowMillis) {
         JudgedCalls.Delays delays = calls.delays();
-        boolean gaveUp = calls.failures().commonest().filter(each -> each.getKind() == CallFailures.Kind.ABANDONED).isPresent();
+        boolean gaveUp = calls.failures()
+                .commonest()
+                .filter(each -> each.getKind() == CallFailures.Kind.ABANDONED)
+                .isPresent();
         if (delays.slower() == 0 || gaveUp || delays.slower() < SLOWER_SHARE_MIN * delays.timed()) {
             return;
         }
         String caller = CallJudge.nameOf(calls.caller());
         String text = 2 * delays.waiting() >= delays.slower()
-                ? "keeps " + (delays.waiting() == 1 ? "a call" : delays.waiting() + " calls") + " of " + caller + " waiting"
+                ? "keeps " + (delays.waiting() == 1 ? "a call" : delays.waiting() + " calls") + " of " + caller
+                        + " waiting"
                 : "takes " + Phrases.time(delays.millis()) + " to answer " + caller + ", usually "
                         + Phrases.time(delays.usualMillis());
         extend(
@@ -208,7 +220,11 @@ public final class CallSource implements Source {
             }
             Call call = trouble.call();
             facts.add(run.seen());
-            facts.add(Entity.service(run.service()), Edge.Kind.MEASURED_AT, call.caller(), run.seen().lastMillis());
+            facts.add(
+                    Entity.service(run.service()),
+                    Edge.Kind.MEASURED_AT,
+                    call.caller(),
+                    run.seen().lastMillis());
             String name = outsideNames.get(call.callee());
             if (name != null) {
                 facts.add(Observation.of(call.callee(), Kind.NAMED, 0, inquiry.nowMillis())

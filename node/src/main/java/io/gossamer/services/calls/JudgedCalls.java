@@ -32,7 +32,12 @@ public record JudgedCalls(
      * @param runningMillis since its calls began, or last returned
      */
     public record Habit(
-            boolean established, String protocol, double usualPerSecond, double recentPerSecond, boolean polls, long runningMillis) {}
+            boolean established,
+            String protocol,
+            double usualPerSecond,
+            double recentPerSecond,
+            boolean polls,
+            long runningMillis) {}
 
     /**
      * @param commonest also present for the failures of a new pair that has taken the place of one that stopped
@@ -52,7 +57,14 @@ public record JudgedCalls(
      * @param millis the typical duration of the slower ones
      */
     public record Delays(
-            int timed, int stalled, int slower, int hanging, int waiting, boolean unacknowledged, double millis, double usualMillis) {
+            int timed,
+            int stalled,
+            int slower,
+            int hanging,
+            int waiting,
+            boolean unacknowledged,
+            double millis,
+            double usualMillis) {
         static final Delays NONE = new Delays(0, 0, 0, 0, 0, false, 0, 0);
     }
 

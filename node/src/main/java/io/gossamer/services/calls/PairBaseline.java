@@ -72,8 +72,8 @@ final class PairBaseline {
         double seconds = learnedMillis / 1e3;
         CallCounts.Builder usual = CallCounts.newBuilder()
                 .setProtocol(protocol)
-.setOpen((int) Math.round(open))
-.setSucceeded((int) Math.round(successes.usualPerSecond() * seconds))
+                .setOpen((int) Math.round(open))
+                .setSucceeded((int) Math.round(successes.usualPerSecond() * seconds))
                 .setOneWay((int) Math.round(oneWay.usualPerSecond() * seconds));
         failures.store(usual, seconds);
         delays.store(usual);
@@ -131,9 +131,8 @@ final class PairBaseline {
                 .max(Comparator.comparingLong(row -> trouble(row.getCounts())))
                 .filter(row -> trouble(row.getCounts()) > 0 || sinceBadMillis > CallLimits.TOGETHER_MILLIS)
                 .ifPresent(row -> callee = row.getCallee());
-        double activity = successes.usualPerSecond() == 0
-                ? 1
-                : 1e3 * counts.getSucceeded() / millis / successes.usualPerSecond();
+        double activity =
+                successes.usualPerSecond() == 0 ? 1 : 1e3 * counts.getSucceeded() / millis / successes.usualPerSecond();
         // Errors that come with each call, as when IPv6 is tried first, are no excuse once the calls have gone.
         boolean gone = successes.areLost() && successes.lostShare() >= CallLimits.STOPPED_SHARE;
         runningMillis = gone ? 0 : runningMillis + millis;
@@ -167,7 +166,9 @@ final class PairBaseline {
 
     private static CallCounts sum(List<CallWindow.Pair> rows) {
         if (rows.size() <= 1) {
-            return rows.isEmpty() ? CallCounts.getDefaultInstance() : rows.get(0).getCounts();
+            return rows.isEmpty()
+                    ? CallCounts.getDefaultInstance()
+                    : rows.get(0).getCounts();
         }
         CallTotals totals = new CallTotals();
         // The protocol of the busiest comes last, and so stays.
@@ -207,12 +208,17 @@ final class PairBaseline {
         boolean asks = successes.usualPerSecond() >= oneWay.usualPerSecond() / 2;
         Delays delayed = established && !consumer && asks
                 ? delays.judge(
-                        counts, thresholds, isOpaque(), successes.areLost() && !window.getIncomplete(), isStanding() && successes.dropMillis() >= CallLimits.LONE_WAIT_MILLIS)
+                        counts,
+                        thresholds,
+                        isOpaque(),
+                        successes.areLost() && !window.getIncomplete(),
+                        isStanding() && successes.dropMillis() >= CallLimits.LONE_WAIT_MILLIS)
                 : Delays.NONE;
         int bad = failed.count() + delayed.stalled();
         sinceBadMillis = bad > 0 ? 0 : sinceBadMillis + window.getDurationMillis();
         if (!window.getIncomplete()) {
-            unlearned.add(new Window(counts, window.getDurationMillis(), bad, !failed.operation().isEmpty()));
+            unlearned.add(new Window(
+                    counts, window.getDurationMillis(), bad, !failed.operation().isEmpty()));
         }
         return new JudgedCalls(
                 caller,
@@ -223,15 +229,16 @@ final class PairBaseline {
                         established || displaced,
                         protocol,
                         successes.usualPerSecond() + oneWay.usualPerSecond(),
-                        successes.recentPerSecond() + (asks ? 0 : 1e3 * counts.getOneWay() / window.getDurationMillis()),
+                        successes.recentPerSecond()
+                                + (asks ? 0 : 1e3 * counts.getOneWay() / window.getDurationMillis()),
                         polls(),
- runningMillis),
+                        runningMillis),
                 counts.getSucceeded() + (asks ? 0 : counts.getOneWay()),
                 failed,
                 delayed,
                 hasStopped()
-                        ? Optional.of(
-                                new JudgedCalls.Stop(successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0))
+                        ? Optional.of(new JudgedCalls.Stop(
+                                successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0))
                         : Optional.empty());
     }
 

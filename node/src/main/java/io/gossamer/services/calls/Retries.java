@@ -36,9 +36,7 @@ final class Retries {
 
     /** Whether it has lasted, and began about this long ago. */
     boolean beganWith(long otherAgeMillis) {
-        return windows >= WINDOWS_MIN
-                && ageMillis - quietMillis >= SPAN_MILLIS_MIN
-                && beganNear(otherAgeMillis);
+        return windows >= WINDOWS_MIN && ageMillis - quietMillis >= SPAN_MILLIS_MIN && beganNear(otherAgeMillis);
     }
 
     boolean beganNear(long otherAgeMillis) {

@@ -49,8 +49,7 @@ final class Successes {
         boolean low = expectedSinceLast >= EXPECTED_MIN
                 || (dropMillis > 0
                         ? lostShare() >= LOST_SHARE_MIN * 2 / 3
-                        : lostShare() >= LOST_SHARE_MIN
-                                && expected - recent >= SURPRISE * Math.sqrt(variance));
+                        : lostShare() >= LOST_SHARE_MIN && expected - recent >= SURPRISE * Math.sqrt(variance));
         if (!low) {
             boolean ordinary = !displaced && dropMillis <= ORDINARY_DROP_MILLIS_MAX;
             ordinaryDropMillis = Math.max(ordinaryDropMillis, ordinary ? (double) dropMillis : 0);

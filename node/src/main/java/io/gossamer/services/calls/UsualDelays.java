@@ -59,7 +59,8 @@ final class UsualDelays {
         double usualMillis = latency.quantileMillis(0.5);
         double lifeP95 = lives.quantileMillis(0.95);
         if (opaque && lives.count() >= SHORT_LIVES_MIN && lifeP95 < SHORT_LIFE_MILLIS) {
-            int longLives = excess(counts.getLives(), lives, 2 * thresholds.stalledMillis().applyAsDouble(lifeP95));
+            int longLives = excess(
+                    counts.getLives(), lives, 2 * thresholds.stalledMillis().applyAsDouble(lifeP95));
             if (longLives > stalled) {
                 stalled = longLives;
                 millis = median(counts.getLives(), longLives);
@@ -75,7 +76,7 @@ final class UsualDelays {
                 Math.max(slower, stalled) + waiting,
                 hanging,
                 waiting,
- waiting > 0 && 2 * counts.getUnacknowledged() > waiting,
+                waiting > 0 && 2 * counts.getUnacknowledged() > waiting,
                 waiting >= Math.max(slower, stalled) ? median(counts.getWaits(), waiting) : millis,
                 usualMillis);
     }
@@ -94,6 +95,8 @@ final class UsualDelays {
 
     /** Of the longest. */
     private static double median(CallDurations durations, int longest) {
-        return longest == 0 ? 0 : Latencies.of(durations).quantileMillis(1 - longest / 2.0 / Latencies.count(durations));
+        return longest == 0
+                ? 0
+                : Latencies.of(durations).quantileMillis(1 - longest / 2.0 / Latencies.count(durations));
     }
 }

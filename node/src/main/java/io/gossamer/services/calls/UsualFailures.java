@@ -64,8 +64,8 @@ final class UsualFailures {
                 .setKind(reason.kind())
                 .setCode(reason.code())
                 .setCount((int) Math.round(allowance.usualPerSecond() * seconds)));
-        operations.forEach((name, successes) ->
-                usual.putOperations(name, (int) Math.round(successes.usualPerSecond() * seconds)));
+        operations.forEach(
+                (name, successes) -> usual.putOperations(name, (int) Math.round(successes.usualPerSecond() * seconds)));
         for (double count : closedAfterTurns) {
             usual.addClosedAfterTurns((int) Math.round(count));
         }

@@ -27,7 +27,8 @@ final class FailedCalls implements EntityRule {
                     return pointer.to(
                             shown,
                             deeper -> !shown.convinces()
-                                    ? !deeper.is(Mechanism.FAILING) || deeper.path().size() > 1
+                                    ? !deeper.is(Mechanism.FAILING)
+                                            || deeper.path().size() > 1
                                     : deeper.convinces()
                                             && !deeper.is(Mechanism.CHANGED)
                                             && (!isQuotation(pointer.seen())
