@@ -40,10 +40,9 @@ final class StoppedCalls {
         if (reason.isEmpty() || stopped.getStoppedMillis() < CallLimits.RESTART_MILLIS / 2) {
             return before ? new Assessment.Recovering() : new Assessment.Healthy(0);
         }
-        String loss = String.format(
-                        Locale.ROOT,
-                        pair.lostShare() > 0.97 ? "has stopped its usual calls to " : "makes %.0f%% fewer calls to ",
-                        100 * pair.lostShare())
+        String loss = (pair.lostShare() > 0.97
+                        ? "has stopped its usual calls to "
+                        : "makes " + Math.round(100 * pair.lostShare()) + "% fewer calls to ")
                 + pair.callee();
         String absence = loss + ", " + reason.get();
         return new Assessment.Troubled(new Symptom(

@@ -16,8 +16,8 @@ import java.util.TreeMap;
 
 /** Adds up the counts of calls, within fixed limits. Not thread-safe. */
 public final class CallTotals {
-    /** Further operations count without a name. */
-    public static final int OPERATIONS_MAX = 32;
+    /** All routes of a site fit. Further operations count without a name. */
+    public static final int OPERATIONS_MAX = 128;
 
     /** Further failures count by their kind alone. */
     public static final int REASONS_MAX = 8;

@@ -22,6 +22,8 @@ final class PairBaseline {
 
     private static final double CALLS_PER_LASTING_CONNECTION = 30;
 
+    private static final String TLS = "tls";
+
     private record Window(CallCounts counts, long millis, int bad, boolean lostOperation) {}
 
     final CallParty caller;
@@ -42,6 +44,7 @@ final class PairBaseline {
     private long openMillis;
     private long calls;
     private long idleMillis;
+    private long sinceTlsMillis = CallLimits.TOGETHER_MILLIS;
     private long runningMillis;
     private long frozenMillis;
     private long sinceBadMillis = CallLimits.ADOPTION_MILLIS;
@@ -110,7 +113,7 @@ final class PairBaseline {
     }
 
     private boolean isOpaque() {
-        return protocol.isEmpty() || protocol.equals("tls");
+        return protocol.isEmpty() || protocol.equals(TLS);
     }
 
     boolean polls() {
@@ -122,7 +125,11 @@ final class PairBaseline {
         long millis = window.getDurationMillis();
         rows = own;
         counts = sum(own);
-        protocol = counts.getProtocol().isEmpty() ? protocol : counts.getProtocol();
+        // A connection that asks for TLS begins in plain text.
+        sinceTlsMillis = counts.getProtocol().equals(TLS) ? 0 : sinceTlsMillis + millis;
+        protocol = sinceTlsMillis < CallLimits.TOGETHER_MILLIS
+                ? TLS
+                : counts.getProtocol().isEmpty() ? protocol : counts.getProtocol();
         if (losesItsConnections()) {
             counts = withoutLogins(counts);
         }
