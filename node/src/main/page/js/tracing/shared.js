@@ -146,7 +146,7 @@ const ACCURACY_MARKS = { estimated: "~", incomplete: "≥" };
 export const accuracyMark = ({ accuracy = "" }) => ACCURACY_MARKS[accuracy] ?? "";
 
 /** Says how a service was measured, in a mesh that measures calls. @param {{measuredBy?: string, accuracy?: string, outside?: boolean}} row */
-export const sourceOf = (row) => [row.outside && "outside the mesh", row.measuredBy === "log" ? "from its log" : "from " + row.measuredBy, accuracyMark(row) && row.accuracy].filter(Boolean).join(", ");
+export const sourceOf = (row) => [row.outside && "outside the mesh", row.measuredBy === "log" ? "from its log" : `from ${row.measuredBy}`, accuracyMark(row) && row.accuracy].filter(Boolean).join(", ");
 
 /** The share of failures, linked to an example. @param {{row: {errors: any, count?: any, calls?: any, errorTraceId?: string}}} properties */
 export function ErrorRate({ row }) {

@@ -36,6 +36,11 @@ record CallPair(String caller, String callee, List<Calls> reports, List<NodeRequ
         return usualPerSecond() == 0 ? 0 : Math.max(0, 1 - recentPerSecond() / usualPerSecond());
     }
 
+    /** Whether some calls of the window failed or were slow. */
+    boolean isTroubled() {
+        return any(calls -> calls.getCounts().getFailed() + calls.getCounts().getSlow() > 0);
+    }
+
     /** Whether each reply says if its request has succeeded, as an access log would. */
     boolean hasStatuses() {
         return any(calls -> List.of("http", "fastcgi").contains(calls.getProtocol()));

@@ -177,8 +177,7 @@ final class CallSymptoms {
         String detail = errors
                 ? worst.getFailure().isEmpty() ? "" : ": it " + worst.getFailure()
                 : worst.getHanging() > 0
-                        ? ": " + worst.getHanging() + (worst.getHanging() == 1 ? " has" : " have") + " waited for "
-                                + time(worst.getSlowMillis())
+                        ? worst.getSlowMillis() == 0 ? "" : ", also after " + time(worst.getSlowMillis())
                         : ": they take " + time(worst.getSlowMillis()) + ", usually " + time(worst.getUsualMillis());
         double lost = ofPair ? pair.lostShare() : errors ? worst.getLostOperationShare() : 0;
         boolean outside = pair.any(Calls::getToOutside);

@@ -213,24 +213,33 @@ public final class ServiceMonitor {
                         .setVerdict(ConditionText.verdict(
                                 rule, assessment(rule, id.key()), config.get().window()))
                         .build())));
-        for (ServiceRule rule : ServiceRule.values()) {
-            List<CallPair> own = called.stream()
-                    .filter(pair -> name.equals(rule == ServiceRule.ABSENT ? pair.caller() : pair.callee()))
-                    .toList();
-            if (!own.isEmpty()
-                    && counted.keySet().stream().noneMatch(id -> id.name().equals(name))) {
-                conditions.add(ExplainPagingReply.Condition.newBuilder()
+        if (counted.keySet().stream().noneMatch(id -> id.name().equals(name))) {
+            // A caller's troubles are filed under the servers that it calls.
+            Stream.concat(
+                            Stream.of(name),
+                            called.stream().filter(pair -> pair.caller().equals(name) && pair.isTroubled()).map(CallPair::callee))
+                    .distinct()
+                    .forEach(service -> Stream.of(ServiceRule.values())
+                            .forEach(rule -> ofCalls(service, rule).ifPresent(conditions::add)));
+        }
+        return conditions;
+    }
+
+    private Optional<ExplainPagingReply.Condition> ofCalls(String name, ServiceRule rule) {
+        boolean absent = rule == ServiceRule.ABSENT;
+        List<CallPair> own = called.stream()
+                .filter(pair -> name.equals(absent ? pair.caller() : pair.callee()))
+                .filter(pair -> !absent || !pair.isTroubled())
+                .toList();
+        return own.isEmpty()
+                ? Optional.empty()
+                : Optional.of(ExplainPagingReply.Condition.newBuilder()
                         .setService(name)
                         .setRule(rule.ruleName)
                         .setCounts(ConditionText.calls(rule, own))
                         .setVerdict(ConditionText.verdict(
-                                rule,
-                                assessment(rule, ServiceId.of(name).key()),
-                                config.get().window()))
+                                rule, assessment(rule, ServiceId.of(name).key()), config.get().window()))
                         .build());
-            }
-        }
-        return conditions;
     }
 
     /** The names of the services that are counted. */

@@ -1,5 +1,6 @@
 package io.gossamer.services;
 
+import io.gossamer.services.calls.CallJudge;
 import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.ServiceHealthReport.Calls;
 import io.gossamer.proto.ServiceHealthReport.Silence;
@@ -52,7 +53,7 @@ final class StoppedCalls {
                 pair.caller() + " " + absence,
                 AlertDetails.newBuilder()
                         .setAbsence(absence)
-                        .setLostCalls(pair.caller() + " " + loss)
+                        .setLostCalls(pair.caller() + " " + (stopped.getStopReason().startsWith(CallJudge.RECONNECTS) ? stopped.getStopReason() : loss))
                         .build(),
                 unixMillis - stopped.getStoppedMillis(),
                 stopped.getStoppedMillis() >= CallLimits.RESTART_MILLIS,

@@ -103,13 +103,24 @@ class CallSymptomsTest {
                 system -> system.pair("worker", "db").open(4, 0).waits(4, system.seconds),
                 40,
                 true,
-                "calls from worker to db get no answer: 4 have waited for .*");
+                "calls from worker to db get no answer, also after .*");
         raises(
                 QUERIES,
                 system -> system.pair("worker", "db").open(1, 0).waits(1, system.seconds),
                 70,
                 true,
-                "calls from worker to db get no answer: 1 has waited for .*");
+                "calls from worker to db get no answer, also after .*");
+    }
+
+    @Test
+    void callersThatGiveUpAreTheSameTroubleAsTheHang() throws Exception {
+        raises(
+                QUERIES,
+                system -> system.pair("worker", "db").waits(3, 1 + system.seconds % 10).fails(ABANDONED, 0.3),
+                180,
+                true,
+                "calls from worker to db get no answer.*");
+        raises(QUERIES, system -> system.pair("worker", "db").fails(ABANDONED, 10), 40, true, ".*get no answer");
     }
 
     @Test
@@ -330,6 +341,7 @@ class CallSymptomsTest {
         CalledSystem system = after(1, QUERIES).run(3 * 3_600, rejected);
         assertThat(system.ripe()).hasSize(1);
         assertThat(system.monitor.conditions("db").get(0).getCounts()).startsWith("From worker to db, 0.0 calls");
+        assertThat(system.monitor.conditions("worker")).isEqualTo(system.monitor.conditions("db"));
         system.counter.retire(ServiceId.of("db"));
         system.monitor.retire(ServiceId.of("db"));
         assertThat(system.run(600, rejected).monitor.symptoms()).isEmpty();

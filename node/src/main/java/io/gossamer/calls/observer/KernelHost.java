@@ -30,10 +30,10 @@ final class KernelHost implements Host, AutoCloseable {
     private final BitSet listeners = new BitSet();
     private Set<HostAddress> addresses = Set.of();
 
-    /** By client, the sockets that were looked up at their SYN, in this window and the last. */
-    private Map<Endpoint, CallReport.Owner> connecting = new HashMap<>();
+    /** By client and server, the sockets that were looked up at their SYN, in this window and the last. */
+    private Map<List<Endpoint>, CallReport.Owner> connecting = new HashMap<>();
 
-    private Map<Endpoint, CallReport.Owner> connectingBefore = new HashMap<>();
+    private Map<List<Endpoint>, CallReport.Owner> connectingBefore = new HashMap<>();
     private int lookups;
     private long windows;
     private boolean listenersKnown;
@@ -108,13 +108,14 @@ final class KernelHost implements Host, AutoCloseable {
     void onConnect(Endpoint client, Endpoint server) {
         CallReport.Owner owner = hasAddress(client.address()) ? lookUp(client, server) : null;
         if (owner != null) {
-            connecting.put(client, owner);
+            connecting.put(List.of(client, server), owner);
         }
     }
 
     @Override
     public CallReport.@Nullable Owner ownerOf(Endpoint client, Endpoint server) {
-        CallReport.Owner early = connecting.getOrDefault(client, connectingBefore.get(client));
+        List<Endpoint> ends = List.of(client, server);
+        CallReport.Owner early = connecting.getOrDefault(ends, connectingBefore.get(ends));
         return early != null ? early : lookUp(client, server);
     }
 

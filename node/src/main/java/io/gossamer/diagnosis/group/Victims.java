@@ -20,7 +20,7 @@ import org.jspecify.annotations.NullMarked;
 final class Victims {
     private Victims() {}
 
-    /** Each site, each target that is not one of those, and each service that began to fail after the incident was sent. */
+    /** Each site, each target that is not one of those, and each service that began to fail after the incident was sent. A server that only its calls show is no victim. */
     static Optional<Victim> of(AlertRecord symptom, OpenIncident incident, Mesh mesh) {
         long onset = mesh.onsetNanos(symptom);
         Optional<Symptom> counts = mesh.counts(symptom);
@@ -32,6 +32,7 @@ final class Victims {
                                 && Math.abs(mesh.onsetNanos(other) - onset) <= PagingLimits.SITES_TOGETHER_NANOS)
                 : site
                         || (symptom.getRule().equals(ServiceRule.ERRORS.ruleName)
+&& symptom.getDetails().getLostCalls().isEmpty()
                                 && incident.lead.filter(lead -> !lead.hasClearSince()).stream()
                                         .flatMap(lead -> lead.getNotificationsList().stream())
                                         .filter(NotificationRecord::hasDoneAt)

@@ -21,6 +21,9 @@ public final class CallJudge {
     /** Stands for the callers from outside the mesh. */
     public static final String OUTSIDE = "outside clients";
 
+    /** Begins the reason of a stop whose caller starts again and again. */
+    public static final String RECONNECTS = "keeps reconnecting to ";
+
     private record Key(CallParty.Kind kind, String caller, String callee) {
         static Key of(CallWindow.Pair row) {
             return new Key(
@@ -167,7 +170,7 @@ public final class CallJudge {
         String reason = frozen.contains(pair.caller.getProgram())
                 ? "is frozen"
                 : trying.map(other -> other.retries.failure().isEmpty()
-                                ? "keeps reconnecting to " + other.callee().getName()
+                                ? RECONNECTS + other.callee().getName()
                                 : "cannot get through: " + other.callee().getName() + " "
                                         + FailureText.of(
                                                 other.retries.failure().get(),

@@ -66,6 +66,13 @@ public record JudgedCalls(
             double millis,
             double usualMillis) {
         static final Delays NONE = new Delays(0, 0, 0, 0, 0, false, 0, 0);
+
+        /** The same with calls that hung until their client gave up, however soon. */
+        Delays withAbandoned(int count) {
+            int all = Math.max(stalled, hanging + count);
+            return new Delays(
+                    Math.max(timed, all), all, Math.max(slower, all), hanging + count, waiting, unacknowledged, millis, usualMillis);
+        }
     }
 
     /**

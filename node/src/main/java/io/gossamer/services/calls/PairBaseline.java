@@ -221,6 +221,10 @@ final class PairBaseline {
                         successes.areLost() && !window.getIncomplete(),
                         isStanding() && successes.dropMillis() >= CallLimits.LONE_WAIT_MILLIS)
                 : Delays.NONE;
+        if (areGivenUp(failed, delayed)) {
+            delayed = delayed.withAbandoned(failed.count());
+            failed = new Failures(0, failed.commonest(), "", 0);
+        }
         int bad = failed.count() + delayed.stalled();
         sinceBadMillis = bad > 0 ? 0 : sinceBadMillis + window.getDurationMillis();
         if (!window.getIncomplete()) {
@@ -247,6 +251,13 @@ final class PairBaseline {
                         ? Optional.of(new JudgedCalls.Stop(
                                 successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0))
                         : Optional.empty());
+    }
+
+    /** The callers of a server that hangs give up sooner or later. That is the same trouble, and must not be reported anew. */
+    private boolean areGivenUp(Failures failed, Delays delayed) {
+        return failed.count() > 0
+                && failed.commonest().filter(each -> each.getKind() == CallFailures.Kind.ABANDONED).isPresent()
+                && 2 * failed.count() >= counts.getSucceeded() - delayed.stalled();
     }
 
     private boolean isStanding() {
