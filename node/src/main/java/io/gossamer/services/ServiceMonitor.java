@@ -154,7 +154,7 @@ public final class ServiceMonitor {
         new TreeMap<>(received)
                 .forEach((node, each) -> calls.add(node, each.report(), (now - each.atNanos()) / 1_000_000));
         calls.assess(byService.values(), settings, id -> assessments.get(id) instanceof Assessment.Troubled, unixMillis)
-                .forEach((id, assessment) -> found.merge(id, assessment, ServiceMonitor::withCalls));
+                .forEach((id, assessment) -> found.merge(id, assessment, (own, ofCalls) -> withCalls(id, own, ofCalls)));
         assessments = found;
         counted = byService;
         called = calls.pairs();
@@ -179,8 +179,11 @@ public final class ServiceMonitor {
                                         && pair.recentPerSecond() > 0);
     }
 
-    /** Calls add the trouble that logs and spans do not show, but are no proof that theirs is over. */
-    private static Assessment withCalls(Assessment counted, Assessment calls) {
+    /** Calls add the trouble that logs and spans do not show. They are no proof that failures are over, which TLS may hide. */
+    private static Assessment withCalls(String id, Assessment counted, Assessment calls) {
+        if (counted instanceof Assessment.Unknown && !id.startsWith(Symptom.id(ServiceRule.ERRORS.ruleName, ""))) {
+            return calls;
+        }
         if (counted instanceof Assessment.Retired
                 || (counted instanceof Assessment.Troubled troubled
                         && troubled.symptom().ripe())) {

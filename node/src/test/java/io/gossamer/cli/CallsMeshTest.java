@@ -1,5 +1,6 @@
 package io.gossamer.cli;
 
+import java.time.Duration;
 import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -137,16 +138,16 @@ class CallsMeshTest {
     @Test
     void theSeriesAnswerAfterARestart() throws Exception {
         try (EmbeddedNode node = start("n1", Map.of())) {
-            report("n1", payments(30, 10));
             PrometheusClient promQl = new PrometheusClient(node.ports().http());
-            await().until(() -> promQl.values("count_over_time(gossamer_calls_failed_total[1m]) > 5")
-                            .size()
-                    == 1);
+            await().pollInterval(Duration.ofSeconds(1)).until(() -> {
+                report("n1", payments(30, 10));
+                return promQl.values("count_over_time(gossamer_calls_failed_total[1m]) > 5").size() == 1;
+            });
         }
         try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of())) {
             assertThat(run(node, "calls").out())
                     .containsPattern("n1 +pay.example +http +20.0 +25 %")
-                    .contains("10 × error\n");
+                    .containsPattern("\\d+0 × error\n");
         }
     }
 

@@ -55,6 +55,9 @@ class CallSymptomsTest {
                     .as("whether %s is critical", symptom)
                     .isEqualTo(critical));
             assertThat(system.run(120, healthy).monitor.symptoms()).isEmpty();
+            assertThat(system.raised.values())
+                    .as("what lets the alert resolve")
+                    .allMatch(symptom -> system.monitor.assessment(symptom.rule(), symptom.key()) instanceof Assessment.Healthy);
             assertThat(system.summaries()).as("after the repair, seed %d", seed).hasSize(1);
         }
     }
@@ -81,6 +84,8 @@ class CallSymptomsTest {
     @Test
     void refusalsWithoutAKnownOwnerPageIfAKnownCallerLosesItsCalls() throws Exception {
         raises(QUERIES, system -> system.pair(HOST, "db").fails(REFUSED, 1), 40, true, ".*programs on h1 to db fail.*");
+        CalledSystem system = after(1, QUERIES).run(60, each -> each.pair(HOST, "db").fails(REFUSED, 3));
+        assertThat(system.run(20, QUERIES).ripe()).as("soon after the repair").isEmpty();
     }
 
     @Test
@@ -135,7 +140,7 @@ class CallSymptomsTest {
 
     @Test
     void aSiteIsSlowWhoseLogHasNoDurations() throws Exception {
-        Consumer<CalledSystem> log = system -> system.logs("nginx", 15, 200);
+        Consumer<CalledSystem> log = system -> system.logs("nginx", "nginx", 15, 200);
         raises(
                 VISITORS.andThen(log),
                 log.andThen(system -> system.pair(OUTSIDE, "nginx").calls(15, 2_500)),

@@ -117,8 +117,12 @@ final class CalledSystem implements Clock {
     }
 
     void logs(String program, double rate, int status) {
+        logs("shop", program, rate, status);
+    }
+
+    void logs(String site, String program, double rate, int status) {
         counter.addLogged(Collections.nCopies(
-                draw(rate), new LoggedRequest("shop", program, "GET /", status, OptionalDouble.empty(), "", "")));
+                draw(rate), new LoggedRequest(site, program, "GET /", status, OptionalDouble.empty(), "", "")));
     }
 
     CalledSystem run(int duration, Consumer<CalledSystem> traffic) {

@@ -20,19 +20,22 @@ import org.jspecify.annotations.NullMarked;
 final class Victims {
     private Victims() {}
 
-    /** Each site, each target that is not one of those, and each service that began to fail after the incident was sent. A server that only its calls show is no victim. */
+    /** Each site, each target that is not one of those, and each service that began to fail after the incident was sent. */
     static Optional<Victim> of(AlertRecord symptom, OpenIncident incident, Mesh mesh) {
         long onset = mesh.onsetNanos(symptom);
         Optional<Symptom> counts = mesh.counts(symptom);
         boolean site = mesh.isSite(symptom) || counts.filter(Symptom::entry).isPresent();
-        boolean named = symptom.getRule().equals(Rules.TARGET_DOWN)
-                ? incident.symptoms.stream()
+        // A target or measured calls mostly show the outage of a site once more.
+        boolean ofCalls = isOfCalls(symptom);
+        boolean named = symptom.getRule().equals(Rules.TARGET_DOWN) || ofCalls
+                ? (site || !ofCalls) && incident.symptoms.stream()
                         .noneMatch(other -> mesh.isSite(other)
+                                && !isOfCalls(other)
                                 && Paging.isDue(other)
                                 && Math.abs(mesh.onsetNanos(other) - onset) <= PagingLimits.SITES_TOGETHER_NANOS)
                 : site
                         || (symptom.getRule().equals(ServiceRule.ERRORS.ruleName)
-&& symptom.getDetails().getLostCalls().isEmpty()
+
                                 && incident.lead.filter(lead -> !lead.hasClearSince()).stream()
                                         .flatMap(lead -> lead.getNotificationsList().stream())
                                         .filter(NotificationRecord::hasDoneAt)
@@ -47,6 +50,10 @@ final class Victims {
                         onset,
                         site || SymptomAlerts.isSign(symptom)))
                 : Optional.empty();
+    }
+
+    private static boolean isOfCalls(AlertRecord symptom) {
+        return !symptom.getDetails().getLostCalls().isEmpty();
     }
 
     /** Requests that time out are both slow and failed, and the failure is what matters. */

@@ -115,6 +115,7 @@ public final class CallJudge {
                                 p95 -> slowMillis.apply(key.callee(), p95),
                                 p95 -> stalledMillis.apply(key.callee(), p95)),
                         displacesOthers(pair))));
+        judged.replaceAll((pair, calls) -> pair.isRecoveringUnknown() ? calls.withSuccesses(ofKnownCallers(pair, judged)) : calls);
         Set<PairBaseline> suspects = new HashSet<>();
         pairs.values().forEach(pair -> explainStop(pair, judged, suspects));
         pairs.values().forEach(pair -> pair.learn(window.getDurationMillis(), suspects.contains(pair)));
@@ -155,6 +156,15 @@ public final class CallJudge {
                         && known.successes.areLost()
                         && known.successes.lostShare() >= CallLimits.STOPPED_SHARE / 2
                         && unknown.retries.beganNear(known.successes.dropMillis()));
+    }
+
+    /** After the repair, the callers that failed without a name succeed with theirs. */
+    private static int ofKnownCallers(PairBaseline unknown, Map<PairBaseline, JudgedCalls> judged) {
+        return judged.values().stream()
+                .filter(known -> known.caller().getKind() == CallParty.Kind.PROGRAM
+                        && known.callee().getName().equals(unknown.callee().getName()))
+                .mapToInt(JudgedCalls::succeeded)
+                .sum();
     }
 
     /** Calls also stop because their work is done. It takes a caller that is frozen, or that keeps trying, to make that trouble. */

@@ -83,6 +83,11 @@ public record JudgedCalls(
      */
     public record Stop(long lastedMillis, String reason, boolean awaitsWork) {}
 
+    JudgedCalls withSuccesses(int more) {
+        Delays timed = new Delays(delays.timed() + more, 0, 0, 0, 0, false, 0, delays.usualMillis());
+        return new JudgedCalls(caller, callee, rows, watchedShare, habit, succeeded + more, failures, timed, stop);
+    }
+
     JudgedCalls with(Failures other) {
         return new JudgedCalls(caller, callee, rows, watchedShare, habit, succeeded, other, delays, stop);
     }

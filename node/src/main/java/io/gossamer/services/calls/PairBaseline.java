@@ -40,7 +40,10 @@ final class PairBaseline {
     private double polling;
     private double open;
     private double learnedMillis;
+    /** From its first call to its latest, and since then. */
     private long workedMillis;
+
+    private long pausedMillis;
     private long openMillis;
     private long calls;
     private long idleMillis;
@@ -237,8 +240,7 @@ final class PairBaseline {
                 rows,
                 window.getWatchedShare(),
                 new JudgedCalls.Habit(
-                        established || displaced,
-                        protocol,
+                        established || displaced || isRecoveringUnknown(), protocol,
                         successes.usualPerSecond() + oneWay.usualPerSecond(),
                         successes.recentPerSecond()
                                 + (asks ? 0 : 1e3 * counts.getOneWay() / window.getDurationMillis()),
@@ -258,6 +260,14 @@ final class PairBaseline {
         return failed.count() > 0
                 && failed.commonest().filter(each -> each.getKind() == CallFailures.Kind.ABANDONED).isPresent()
                 && 2 * failed.count() >= counts.getSucceeded() - delayed.stalled();
+    }
+
+    /** Whether it stands for unidentified callers, whose trouble has just ceased. */
+    boolean isRecoveringUnknown() {
+        return caller.getKind() == CallParty.Kind.HOST
+                && sinceBadMillis > 0
+                && sinceBadMillis < CallLimits.QUIET_ADOPTION_MILLIS
+                && successes.recentPerSecond() < CallLimits.STEADY_PER_SECOND;
     }
 
     private boolean isStanding() {
@@ -304,7 +314,11 @@ final class PairBaseline {
     private void learn(CallCounts past, long millis) {
         calls += past.getSucceeded() + past.getOneWay();
         openMillis += past.getOpen() > 0 ? millis : 0;
-        workedMillis += calls > 0 || openMillis > 0 ? millis : 0;
+        pausedMillis += calls > 0 || openMillis > 0 ? millis : 0;
+        if (past.getSucceeded() + past.getOneWay() + past.getOpen() > 0) {
+            workedMillis += pausedMillis;
+            pausedMillis = 0;
+        }
         learnedMillis = Math.min(CallLimits.MEMORY_MILLIS, learnedMillis + millis);
         polling += (past.getPolling() - polling) * millis / learnedMillis;
         open += (past.getOpen() - open) * millis / learnedMillis;
