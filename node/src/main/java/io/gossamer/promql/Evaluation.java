@@ -65,7 +65,10 @@ final class Evaluation {
             throw new QueryException(
                     QueryException.Kind.LIMIT,
                     "the query would hold more than " + limits.samplesMax()
-                            + " samples in memory; aggregate it, select fewer series or use a longer step");
+                            + " samples in memory; aggregate it"
+                            + (query.isInstant()
+                                    ? " or select fewer series"
+                                    : ", select fewer series or use a longer step"));
         }
     }
 

@@ -251,7 +251,8 @@ public final class TelemetryModule implements NodeModule {
     }
 
     /** Cleans and stores logs of this host, taking turns with other senders. Blocks until they are stored, and returns the CPU nanoseconds that took. */
-    public long storeHostLogs(HostLogBatch logs, Predicate<LogEntry> dropped) throws IOException, InterruptedException {
+    public long storeHostLogs(HostLogBatch logs, Predicate<LogEntry> dropped, UnaryOperator<List<LogEntry>> finish)
+            throws IOException, InterruptedException {
         Optional<String> problem = isEnabled() ? stores.problem() : Optional.of("tracing.enabled is false");
         if (problem.isPresent()) {
             throw new IOException(problem.get());
@@ -262,7 +263,7 @@ public final class TelemetryModule implements NodeModule {
                     .admitAndSubmit("host logs", logs.size() * 200L, () -> {
                         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
                         long before = threads.getCurrentThreadCpuTime();
-                        registeredPipeline.join().hostLogs(logs, dropped, hostLogs::publish);
+                        registeredPipeline.join().hostLogs(logs, dropped, finish, hostLogs::publish);
                         return threads.getCurrentThreadCpuTime() - before;
                     })
                     .get();

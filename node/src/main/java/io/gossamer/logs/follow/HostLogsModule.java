@@ -12,6 +12,7 @@ import io.gossamer.history.hosts.HostsConfig;
 import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.inventory.LocalPrograms;
 import io.gossamer.logs.logql.EntryFilter;
+import io.gossamer.logs.logql.StoredFields;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Endpoint;
 import io.gossamer.storage.trace.Attributes;
@@ -36,6 +37,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,9 +49,10 @@ public final class HostLogsModule implements NodeModule {
     private static final long POLL_MILLIS = 1_000;
     private static final long PROGRAMS_NANOS = Duration.ofSeconds(4).toNanos();
 
-    /** Stores the entries that are not dropped, and returns the CPU nanoseconds that another thread spent on them. */
+    /** Stores what {@code finish} makes of the masked entries that are not dropped, and returns the CPU nanoseconds that another thread spent on them. */
     public interface Store {
-        long store(HostLogBatch batch, Predicate<LogEntry> dropped) throws IOException, InterruptedException;
+        long store(HostLogBatch batch, Predicate<LogEntry> dropped, UnaryOperator<List<LogEntry>> finish)
+                throws IOException, InterruptedException;
     }
 
     private final NodeContext context;
@@ -260,7 +263,7 @@ public final class HostLogsModule implements NodeModule {
 
         @Override
         public void store(HostLogBatch batch) throws IOException, InterruptedException {
-            storeCpuNanos += sink.store(batch, dropped);
+            storeCpuNanos += sink.store(batch, dropped, StoredFields::confirm);
         }
 
         long pauseNanos() {

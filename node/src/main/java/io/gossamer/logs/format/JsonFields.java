@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import io.gossamer.text.Surrogates;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class JsonFields {
             }
         } else if (parser.currentToken() != JsonToken.VALUE_NULL
                 && (fields.size() < fieldsMax || (depth == 0 && fields.size() < 2 * fieldsMax))) {
-            fields.put(name, parser.getText());
+            fields.put(Surrogates.repair(name), Surrogates.repair(parser.getText()));
         }
     }
 }

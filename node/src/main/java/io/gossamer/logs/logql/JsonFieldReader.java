@@ -25,7 +25,7 @@ record JsonFieldReader(KeyFilter keys, boolean unpacks) implements LineProjectio
     static final int LEAVE = 4;
     static final int MALFORMED = 5;
 
-    /** The length of a name that has escapes or is not ASCII. */
+    /** The length of a name with a key that has escapes, is not ASCII, is empty or needs trimming. */
     private static final int UNKNOWN = -1;
 
     @Override
@@ -50,7 +50,11 @@ record JsonFieldReader(KeyFilter keys, boolean unpacks) implements LineProjectio
             if (value == INVALID) {
                 return INVALID;
             }
-            boolean known = simple && prefixLength != UNKNOWN;
+            boolean known = simple
+                    && prefixLength != UNKNOWN
+                    && quote > at + 1
+                    && bytes[at + 1] != ' '
+                    && bytes[quote - 1] != ' ';
             byte first = JsonSyntax.peek(bytes, value, to);
             int end;
             if (first == '{' && !unpacks) {

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** The parsers {@code json} and {@code unpack}. */
 final class JsonStage extends ParserStage {
@@ -50,7 +49,7 @@ final class JsonStage extends ParserStage {
 
     @Override
     public boolean apply(LogLine line) {
-        if (paths.isEmpty() && !unpacks && line.row().isParsedJson() && line.extractStoredFields()) {
+        if (paths.isEmpty() && !unpacks && line.row().isParsedJson() && StoredFields.extract(line)) {
             return true;
         }
         LineValues values = valuesOf(line);
@@ -90,7 +89,7 @@ final class JsonStage extends ParserStage {
             });
         }
         paths.forEach((label, path) -> {
-            String name = LogText.labelName(path.stream().map(Object::toString).collect(Collectors.joining("_")));
+            String name = LogText.labelName(path.stream().map(Object::toString).reduce("", JsonStage::nested));
             line.extract(label, fields.getOrDefault(name, line.get(name)));
         });
     }
@@ -98,11 +97,31 @@ final class JsonStage extends ParserStage {
     private static void flatten(String prefix, AnyValue map, Map<String, String> fields) {
         for (KeyValue field : map.getKvlistValue().getValuesList()) {
             if (field.getValue().hasKvlistValue()) {
-                flatten(Escape.truncate(prefix + field.getKey(), 256) + "_", field.getValue(), fields);
+                flatten(Escape.truncate(nested(prefix, field.getKey()), 256), field.getValue(), fields);
             } else {
-                fields.putIfAbsent(LogText.labelName(prefix + field.getKey()), Attributes.text(field.getValue()));
+                fields.putIfAbsent(
+                        LogText.labelName(nested(prefix, field.getKey())), Attributes.text(field.getValue()));
             }
         }
+    }
+
+    /** Joins a key to those of the enclosing objects. As in Loki, it loses the white space around it, and adds nothing if it is blank. */
+    private static String nested(String outer, String key) {
+        int from = 0;
+        int to = key.length();
+        while (from < to && isSpace(key.charAt(from))) {
+            from++;
+        }
+        while (from < to && isSpace(key.charAt(to - 1))) {
+            to--;
+        }
+        String inner = key.substring(from, to);
+        return outer.isEmpty() ? inner : inner.isEmpty() ? outer : outer + "_" + inner;
+    }
+
+    /** Unicode's property White_Space. */
+    private static boolean isSpace(char c) {
+        return (c >= '\t' && c <= '\r') || c == 0x85 || Character.isSpaceChar(c);
     }
 
     @Override
@@ -124,11 +143,11 @@ final class JsonStage extends ParserStage {
             switch (values.tag(i)) {
                 case JsonFieldReader.ENTER -> {
                     outer.push(prefix);
-                    prefix += JsonSyntax.decode(values.text(i)) + "_";
+                    prefix = nested(prefix, JsonSyntax.decode(values.text(i)));
                 }
                 case JsonFieldReader.LEAVE -> prefix = outer.pop();
                 case JsonFieldReader.KEY ->
-                    extractField(line, prefix + JsonSyntax.decode(values.text(i)), values.text(i + 1));
+                    extractField(line, nested(prefix, JsonSyntax.decode(values.text(i))), values.text(i + 1));
                 case JsonFieldReader.MALFORMED -> line.fail(ERROR, MALFORMED);
                 default -> {}
             }

@@ -2,6 +2,7 @@ package io.gossamer.logs.logql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossamer.text.Surrogates;
 import java.util.HexFormat;
 
 /**
@@ -198,6 +199,6 @@ final class JsonSyntax {
                 text.append(ESCAPED.charAt(ESCAPES.indexOf(value.charAt(at))));
             }
         }
-        return text.toString();
+        return Surrogates.repair(text.toString());
     }
 }

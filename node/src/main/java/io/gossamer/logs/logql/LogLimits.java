@@ -31,6 +31,9 @@ public final class LogLimits {
     /** The values that the operators above the range aggregations may hold, which also bounds the reply. */
     static final long SAMPLES_MAX = 2_000_000;
 
+    /** The same for an instant query, where a series counts as about 70. A full range aggregation can be grouped and returned. */
+    static final long INSTANT_SAMPLES_MAX = 8_000_000;
+
     /** Keeps sums of times within a long. */
     static final Duration RANGE_MAX = Duration.ofDays(3_660);
 

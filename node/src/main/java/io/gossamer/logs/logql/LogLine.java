@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A record on its way through a pipeline. Its labels are, by precedence, what stages have set, the stream's, and the record's metadata. */
@@ -27,8 +26,6 @@ public final class LogLine {
     static final List<String> IMPLIED = List.of("level", "severity_number");
 
     private static final List<String> BUILT_IN = List.of("detected_level", "trace_id", "span_id");
-
-    private static final Set<String> NOT_IN_LINES = Set.of(ERROR, ERROR_DETAILS, "detected_level", "severity_number");
 
     private final LogStream stream;
     private final LogRow row;
@@ -146,25 +143,14 @@ public final class LogLine {
         }
     }
 
-    /**
-     * Does a parser's work from the fields of a followed line, which spares reading its text. Returns false, and does nothing, unless
-     * those have every label that the query reads.
-     */
-    boolean extractStoredFields() {
-        Set<String> names = wanted.names();
-        if (names == null || rewritten || !stream.isFollowed()) {
-            return false;
-        }
-        for (String name : names) {
-            // A field would replace one of our own labels, and only of JSON are all fields known.
-            boolean ofStream = !stream.labels().get(name).isEmpty()
-                    && (row.isParsedJson() || !stream.ownLabels().contains(name));
-            if (row.field(name).isEmpty() && !ofStream && !NOT_IN_LINES.contains(name)) {
-                return false;
-            }
-        }
-        names.forEach(name -> extract(name, row.field(name)));
-        return true;
+    /** Whether a stage has set or hidden a label. */
+    boolean isChanged(String name) {
+        return changes.containsKey(name);
+    }
+
+    /** The value that a stage has set, or empty. */
+    String changed(String name) {
+        return changes.getOrDefault(name, "");
     }
 
     /** Marks the line with its first error. */

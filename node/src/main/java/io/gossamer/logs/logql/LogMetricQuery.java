@@ -161,13 +161,14 @@ public final class LogMetricQuery {
         Runnable checkDeadline = () -> {
             if (expired.getAsBoolean()) {
                 throw new QueryException(
-                        QueryException.Kind.TIMEOUT, "the query timed out; use a shorter range or a longer step");
+                        QueryException.Kind.TIMEOUT,
+                        "the query timed out; use a shorter range" + (steps.isInstant() ? "" : " or a longer step"));
             }
         };
         return Engine.query(
                 promQl.toString(),
                 steps,
-                new QueryLimits(LogLimits.SAMPLES_MAX, expired),
+                new QueryLimits(steps.isInstant() ? LogLimits.INSTANT_SAMPLES_MAX : LogLimits.SAMPLES_MAX, expired),
                 (matchers, from, to, visitor) -> {
                     checkDeadline.run();
                     LogRangeRequest.Builder request =

@@ -117,7 +117,10 @@ public final class LogPipeline {
     public WantedLabels wanted(Collection<String> more) {
         Set<String> names = new HashSet<>(labelsRead);
         names.addAll(more);
-        return readsAllLabels ? WantedLabels.ALL : WantedLabels.of(names);
+        long parsers = stages.stream()
+                .filter(stage -> stage instanceof ParserStage || stage instanceof RegexpStage)
+                .count();
+        return readsAllLabels ? WantedLabels.ALL : WantedLabels.of(names, parsers > 1);
     }
 
     /** The query's text, with more matchers, and with stages before its own. */

@@ -3,6 +3,7 @@ package io.gossamer.logs.logql;
 import io.gossamer.storage.trace.internal.LineProjection;
 import io.gossamer.storage.trace.internal.LineValues;
 import io.gossamer.storage.trace.internal.LogText;
+import io.gossamer.text.Surrogates;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ final class LogfmtStage extends ParserStage {
 
     @Override
     public boolean apply(LogLine line) {
-        if (keys.isEmpty() && !strict && !line.row().isParsedJson() && line.extractStoredFields()) {
+        if (keys.isEmpty() && !strict && !line.row().isParsedJson() && StoredFields.extract(line)) {
             return true;
         }
         LineValues values = valuesOf(line);
@@ -86,6 +87,6 @@ final class LogfmtStage extends ParserStage {
                 value.append(text.charAt(at));
             }
         }
-        return value.toString();
+        return Surrogates.repair(value.toString());
     }
 }

@@ -224,7 +224,8 @@ public final class RangeTally {
                         QueryException.Kind.LIMIT,
                         "the query needs more than " + (LogLimits.TALLY_BYTES_MAX >> 20) + " MiB for over "
                                 + series.size()
-                                + " series; group by labels with fewer values, add a filter, or use a shorter range or a longer step");
+                                + " series; group by labels with fewer values, add a filter, or use a shorter range"
+                                + (request.getSteps() == 1 ? "" : " or a longer step"));
             }
             droppedBits = Math.max(DROPPED_BITS_MIN, droppedBits + 1);
             series.values()

@@ -12,6 +12,7 @@ import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.telemetry.codec.DecodeBudget;
 import io.gossamer.telemetry.codec.Json;
+import io.gossamer.text.Surrogates;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.common.v1.KeyValue;
@@ -113,7 +114,7 @@ public final class LokiPush {
         in.nextToken();
         LogRecord.Builder log = LogRecord.newBuilder().setTimeUnixNano(Json.integer(in));
         in.nextToken();
-        log.setBody(AnyValue.newBuilder().setStringValue(Json.text(in)));
+        log.setBody(AnyValue.newBuilder().setStringValue(Surrogates.repair(Json.text(in))));
         while (Json.nextElement(in)) {
             jsonPairs(in, (name, value) -> log.addAttributes(Attributes.of(name, value)));
         }
@@ -124,7 +125,7 @@ public final class LokiPush {
         Json.expect(in, JsonToken.START_OBJECT);
         for (String name = Json.nextField(in); name != null; name = Json.nextField(in)) {
             budget.spend(3);
-            sink.accept(name, Json.text(in));
+            sink.accept(Surrogates.repair(name), Surrogates.repair(Json.text(in)));
         }
     }
 

@@ -2,12 +2,19 @@ package io.gossamer.logs.query;
 
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
+import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.internal.FirstLogs;
+import io.gossamer.storage.trace.internal.FollowedLines;
 import java.util.stream.Stream;
 
 /** Says where a record is stored, and which stream it belongs to. */
 record LogId(FirstLogs.Rank rank, int originHash, String holder) {
     private static final int RADIX = 36;
+
+    /** A file's lines are one stream, whether or not their fields are confirmed. */
+    static int hashOf(Origin origin) {
+        return FollowedLines.source(origin).hashCode();
+    }
 
     static LogId parse(String text) {
         String[] parts = text.split("_", 5);

@@ -41,7 +41,7 @@ public final class LogMapper {
     /** With what a pipeline has made of it. */
     static AppLog describe(LogEntry entry, LogLine line, String holder, boolean withLabels) {
         AppLog.Builder log = describe(entry).toBuilder()
-                .setId(new LogId(FirstLogs.Rank.of(line.row()), entry.origin().hashCode(), holder).toString())
+                .setId(new LogId(FirstLogs.Rank.of(line.row()), LogId.hashOf(entry.origin()), holder).toString())
                 .putAllExtracted(line.extractedLabels().toMap());
         if (line.isRewritten()) {
             log.setBody(line.text()).clearLine();

@@ -178,7 +178,7 @@ public record LogShard(
                 SearchLogsRequest.newBuilder().setOldestFirst(later).build();
         SearchScan scan = new SearchScan(all, request, node.get(), expired);
         scan.tiers = Set.of(id.rank().position() < 0 ? Tier.KEPT : Tier.RECENT);
-        scan.origins = origin -> origin.hashCode() == id.originHash();
+        scan.origins = origin -> LogId.hashOf(origin) == id.originHash();
         scan.condition = line -> (FirstLogs.Rank.of(line.row()).compareTo(id.rank()) > 0) == later;
         scan.run(store);
         return scan.found.values();

@@ -49,6 +49,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes, cleans, stores and counts a request. When a method returns, the records are in the write-ahead log. Confined to the ingest thread. */
@@ -192,13 +193,17 @@ public final class IngestPipeline {
     }
 
     /** Stores logs that this node read from its own host. Announces the new ones as messages and fields, and the requests among the dropped. */
-    public void hostLogs(HostLogBatch batch, Predicate<LogEntry> dropped, Consumer<List<LogEntry>> announce)
+    public void hostLogs(
+            HostLogBatch batch,
+            Predicate<LogEntry> dropped,
+            UnaryOperator<List<LogEntry>> finish,
+            Consumer<List<LogEntry>> announce)
             throws StorageException {
         for (List<LogEntry> slice : Lists.partition(batch.entries(), HOST_LOGS_PER_SLICE)) {
-            announce.accept(storeHostLogs(slice, dropped));
+            announce.accept(storeHostLogs(slice, dropped, finish));
         }
         for (List<LogEntry> slice : Lists.partition(batch.counted(), HOST_LOGS_PER_SLICE)) {
-            storeHostLogs(slice, dropped);
+            storeHostLogs(slice, dropped, finish);
         }
         syncIfConfigured();
         // These come last, because a batch that the store refuses is offered again.
@@ -209,7 +214,9 @@ public final class IngestPipeline {
         }
     }
 
-    private List<LogEntry> storeHostLogs(List<LogEntry> logs, Predicate<LogEntry> dropped) throws StorageException {
+    private List<LogEntry> storeHostLogs(
+            List<LogEntry> logs, Predicate<LogEntry> dropped, UnaryOperator<List<LogEntry>> finish)
+            throws StorageException {
         BatchOutcome outcome = new BatchOutcome();
         List<LogEntry> kept = new ArrayList<>(logs.size());
         List<LogEntry> announced = new ArrayList<>(logs.size());
@@ -223,7 +230,7 @@ public final class IngestPipeline {
                 kept.add(entry);
             }
         }
-        announced.addAll(append(Signal.LOGS, logs.size(), kept, outcome));
+        announced.addAll(append(Signal.LOGS, logs.size(), finish.apply(kept), outcome));
         announced.replaceAll(FollowedLines::withoutLine);
         return announced;
     }

@@ -38,8 +38,8 @@ class ParsersTest {
             "",
             InstrumentationScope.newBuilder().setName(LokiPush.SCOPE).build(),
             "");
-    private static final List<String> KEYS =
-            List.of("a", "b", "a_b", "a.b", "1", "é", "a😀", "", "a_rather_long-key", "\\u0061", "a\\\"");
+    private static final List<String> KEYS = List.of(
+            "a", "b", "a_b", "a.b", "1", "é", "a😀", "", "a_rather_long-key", " a ", " ", "b ", "\\u0061", "a\\\"");
     private static final List<String> TEXTS =
             List.of("", "x", "null", "two words", "Ошибка 😀", "a=b", "say \\\"hi\\\"", "c:\\\\", "\\u00e9\\n\\t");
     private static final List<String> SCALARS = List.of("0", "-1.50", "2e10", "1E-2", "502", "true", "false", "null");
@@ -85,7 +85,7 @@ class ParsersTest {
         all.remove(LogLine.ERROR_DETAILS);
         assertThat(all).as("%s of %s", stage, text).isEqualTo(expected);
         for (String name : expected.keySet()) {
-            LogLine line = run(stage, text, WantedLabels.of(Set.of(name)));
+            LogLine line = run(stage, text, WantedLabels.of(Set.of(name), false));
             assertThat(line.get(name)).as("%s by %s of %s", name, stage, text).isEqualTo(expected.get(name));
             assertThat(line.hasFailed()).isEqualTo(expected.containsKey(LogLine.ERROR));
         }
@@ -144,11 +144,33 @@ class ParsersTest {
     private static void readFields(JsonParser in, String prefix, Map<String, String> labels) throws IOException {
         for (String key = in.nextFieldName(); key != null; key = in.nextFieldName()) {
             switch (in.nextToken()) {
-                case START_OBJECT -> readFields(in, prefix + key + "_", labels);
+                case START_OBJECT -> readFields(in, joined(prefix, key), labels);
                 case START_ARRAY, VALUE_NULL -> in.skipChildren();
-                default -> put(labels, prefix + key, in.getText());
+                default -> put(labels, joined(prefix, key), in.getText());
             }
         }
+    }
+
+    private static String joined(String prefix, String key) {
+        return Stream.of(prefix, key.strip()).filter(part -> !part.isEmpty()).collect(Collectors.joining("_"));
+    }
+
+    @Test
+    void jsonTrimsKeysAndSkipsBlankOnesAsLokiDoes() {
+        compare("json", "{\" u \":\"1\"}", Map.of("u", "1"));
+        compare("json", "{\"\":{\"u\":\"1\"}}", Map.of("u", "1"));
+        compare("json", "{\"a \":{\" \":{\"\\tb c\\u00a0\":1}},\"d\":{\"\":2}}", Map.of("a_b_c", "1", "d", "2"));
+        compare("unpack", "{\" 1\":\"x\"}", Map.of("_1", "x"));
+    }
+
+    @Test
+    void halfOfASurrogatePairBecomesTheReplacementCharacter() {
+        String escaped = "\"\\ud83d \\ud83d\\ude00 \\ude00\"";
+        Map<String, String> expected = Map.of("u", "\ufffd 😀 \ufffd");
+        for (String stage : List.of("json", "json u", "unpack")) {
+            compare(stage, "{\"u\":" + escaped + "}", expected);
+        }
+        compare("logfmt", "u=" + escaped, expected);
     }
 
     @Test

@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,8 +50,23 @@ class BlockSearchTest {
     private static final long START = TestMesh.NOW_MILLIS - 1_200_000;
 
     /** Stored lines are separated by bytes that read as an asterisk, a line break and their lengths. */
-    private static final List<String> PIECES =
-            List.of("a", "A", "ab", "50", "status ", "*", "\n", "é", "É", "Ошибка", "失败", "😀", "😁");
+    private static final List<String> PIECES = List.of(
+            "a",
+            "A",
+            "ab",
+            "50",
+            "status ",
+            "\u017ftatu\u017f ",
+            "k",
+            "\u212a",
+            "*",
+            "\n",
+            "é",
+            "É",
+            "Ошибка",
+            "失败",
+            "😀",
+            "😁");
 
     private static final List<String> SCOPES = List.of(LokiPush.SCOPE, FollowedLines.SCOPE, "");
 
@@ -181,6 +197,56 @@ class BlockSearchTest {
                             .samples()
                             .value(0))
                     .isEqualTo(5 + 2 * (BLOCK_LINES - 1));
+        }
+    }
+
+    /** Each spelling is alone in a sealed block, so that no other line gets the block past its word filter. */
+    @Test
+    void ignoringCaseFindsEveryCharacterThatFoldsToAscii() throws Exception {
+        com.google.re2j.Pattern ascii = com.google.re2j.Pattern.compile("(?i)[a-z]");
+        assertThat(IntStream.range(128, Character.MAX_VALUE).filter(c -> ascii.matches(Character.toString(c))))
+                .containsExactly(0x17f, 0x212a);
+        List<String> spellings = List.of(
+                "KELVIN stops", "\u212aelvin stops", "kelvin \u017ftops", "\u212aelvin \u017ftop\u017f", "elvin top");
+        for (int i = 0; i < spellings.size(); i++) {
+            try (TestMesh mesh = new TestMesh(directory, 1)) {
+                mesh.stores
+                        .get("n1")
+                        .appendLogs(List.of(new LogEntry(
+                                Origin.of("shop"),
+                                LogRecord.newBuilder()
+                                        .setTimeUnixNano((START + i) * 1_000_000)
+                                        .setBody(AnyValue.newBuilder()
+                                                .setStringValue(
+                                                        "x".repeat(2_030 + i) + " " + spellings.get(i) + " now"))
+                                        .build())));
+            }
+        }
+        try (TestMesh mesh = new TestMesh(directory, 1)) {
+            for (String regex : List.of(
+                    "kelvin",
+                    "stop",
+                    "k",
+                    "x kelvin stops n",
+                    "x \u212aelvin \u017ftops n",
+                    "kelvin|zzz",
+                    "\\bstops\\b",
+                    "\\bkelvin\\b")) {
+                com.google.re2j.Pattern pattern = com.google.re2j.Pattern.compile("(?i)" + regex);
+                assertThat(mesh.logs
+                                .search(SearchLogsRequest.newBuilder()
+                                        .setQuery("{} |~ `(?i)" + regex + "`")
+                                        .build())
+                                .getLogsList())
+                        .as("%s", regex)
+                        .hasSize(
+                                regex.startsWith("\\b")
+                                        ? (int) spellings.stream()
+                                                .filter(text ->
+                                                        pattern.matcher(text).find())
+                                                .count()
+                                        : 4);
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.logs.follow.FilePreview;
 import io.gossamer.logs.follow.FileSource;
 import io.gossamer.logs.logql.RangeTally;
+import io.gossamer.logs.logql.StoredFields;
 import io.gossamer.logs.push.LokiPush;
 import io.gossamer.logs.push.PushedLogs;
 import io.gossamer.promql.QueryResult;
@@ -59,6 +60,12 @@ class FollowedLinesTest {
     private final Random random = new Random(Long.getLong("seed", 1));
     private final List<Line> lines = new ArrayList<>();
 
+    /** Whether some lines are such that their format and the query's parser read them differently. */
+    private boolean odd;
+
+    /** If not, lines are stored as by release 0.6. */
+    private boolean confirmed = true;
+
     @TempDir
     Path directory;
 
@@ -77,13 +84,23 @@ class FollowedLinesTest {
                         + (user.isEmpty() ? "}" : ",\"user\":\"%s\"}")
                 : "time=%s level=%s msg=\"paid \\\"%d\\\"\" http.status=%d took=%d"
                         + (user.isEmpty() ? "" : " user=\"%s\"");
-        return new Line(
-                millis,
-                level,
-                status,
-                took,
-                user,
-                layout.formatted(Instant.ofEpochMilli(millis), level, lines.size(), status, took, user));
+        String text = layout.formatted(Instant.ofEpochMilli(millis), level, lines.size(), status, took, user);
+        if (odd && !user.isEmpty() && random.nextInt(4) == 0) {
+            text = format.equals("json")
+                    ? text.replaceFirst("}$", pick(List.of(",\"user\":\"ann\"}", ",\"took\":7}", ",}", ",\"x\":NaN}")))
+                    : pick(List.of(
+                            text.replace(" user=", "\tuser="),
+                            text.replace(" took=", " x{=\"a took=7 user=ann b\" took=")));
+        }
+        return new Line(millis, level, status, took, user, text);
+    }
+
+    private static List<LogEntry> follow(Path file) throws Exception {
+        return FilePreview.read(
+                file,
+                new FileSource("", "", "", "auto", Optional.empty(), Optional.empty(), false),
+                ZoneOffset.UTC,
+                Instant.ofEpochMilli(TestMesh.NOW_MILLIS));
     }
 
     private void fill(TestMesh mesh, String format, int count) throws Exception {
@@ -95,11 +112,7 @@ class FollowedLinesTest {
         Path file = Files.write(
                 directory.resolve("followed.log"),
                 added.stream().map(Line::text).toList());
-        List<LogEntry> followed = FilePreview.read(
-                file,
-                new FileSource("", "", "", "auto", Optional.empty(), Optional.empty(), false),
-                ZoneOffset.UTC,
-                Instant.ofEpochMilli(TestMesh.NOW_MILLIS));
+        List<LogEntry> followed = confirmed ? StoredFields.confirm(follow(file)) : follow(file);
         assertThat(mesh.stores.get("n1").appendLogs(followed)).isEqualTo(count);
         assertThat(mesh.stores.get("n1").logs(new LogFilter("followed", 0, "", null), 0, Long.MAX_VALUE, 200))
                 .hasSize(Math.min(200, count))
@@ -160,6 +173,146 @@ class FollowedLinesTest {
                     .isOne();
             assertThat(segmentsRead(mesh, "bytes_over_time({level=`error`}[1h])"))
                     .isOne();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "logfmt"})
+    void theParserDecidesWhateverFieldsWereStored(String format) throws Exception {
+        odd = true;
+        try (TestMesh mesh = new TestMesh(directory, 2)) {
+            confirmed = false;
+            fill(mesh, format, 600);
+        }
+        try (TestMesh mesh = new TestMesh(directory, 2)) {
+            confirmed = true;
+            fill(mesh, format, 2_000);
+        }
+        try (TestMesh mesh = new TestMesh(directory, 2)) {
+            fill(mesh, format, 300);
+            for (int round = 0; round < Integer.getInteger("fuzz.rounds", 60); round++) {
+                Filter filter = filter();
+                boolean failed = random.nextInt(4) == 0;
+                List<Line> matching = lines.stream()
+                        .filter(filter.test())
+                        .filter(line -> line.text().matches(".*(,|NaN)}") == failed)
+                        .toList();
+                for (String service : List.of("followed", "pushed")) {
+                    String query = "{service_name=`%s`} | %s %s | __error__%s`` | drop __error__"
+                            .formatted(service, format, filter.text(), failed ? "!=" : "=");
+                    compareMetric(mesh, query, matching);
+                    compareSearch(mesh, query, matching);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void listingsFiltersAndCountsGiveOneValue(boolean confirms) throws Exception {
+        List<List<String>> cases = List.of(
+                List.of("json", "{\"p\":\"1\",\"p\":\"2\"}", "1"),
+                List.of("json", "{\"p\":\"\\ud83d\"}", "\ufffd"),
+                List.of("json", "{\" p \":\"1\",\"p\":\"2\"}", "1"),
+                List.of("json", "{\"\":{\"p\":\"1\"}}", "1"),
+                List.of("logfmt", "level=info msg=x p=a\tq=b", "a"),
+                List.of("logfmt", "level=info msg=x p=\"C:\\bin\"", "C:\\bin"),
+                List.of("logfmt", "level=info msg=x p=\"\\users\\\"q\"", "\\users\"q"),
+                List.of("logfmt", "level=info msg{=\"has p=fake x\" p=a", "a"),
+                List.of("json | label_format p=q_0", "{\"q\":[\"1\"]}", "1"),
+                List.of("json | regexp `(?P<q_0>q)` | label_format p=q_0", "{\"q\":[\"1\"]}", "q"),
+                List.of("drop q_0 | json | label_format p=`x{{.q_0}}`", "{\"q\":[\"1\"]}", "x"));
+        try (TestMesh mesh = new TestMesh(directory, 1)) {
+            for (int i = 0; i < cases.size(); i++) {
+                Path file = directory.resolve("case" + (char) ('a' + i) + ".log");
+                List<LogEntry> entries = follow(
+                                Files.write(file, List.of(cases.get(i).get(1))))
+                        .stream()
+                        .map(entry -> new LogEntry(
+                                entry.origin(),
+                                entry.log().toBuilder()
+                                        .setTimeUnixNano(START * 1_000_000)
+                                        .build()))
+                        .toList();
+                mesh.stores.get("n1").appendLogs(confirms ? StoredFields.confirm(entries) : entries);
+            }
+        }
+        try (TestMesh mesh = new TestMesh(directory, 1)) {
+            for (int i = 0; i < cases.size(); i++) {
+                String query = "{service_name=`case" + (char) ('a' + i) + "`} | "
+                        + cases.get(i).get(0);
+                String value = cases.get(i).get(2);
+                for (String each : List.of(query, query + " | p=`" + value + "`")) {
+                    assertThat(mesh.logs
+                                    .search(SearchLogsRequest.newBuilder()
+                                            .setQuery(each)
+                                            .build())
+                                    .getLogsList())
+                            .as("%s", each)
+                            .extracting(log -> log.getExtractedMap().get("p"))
+                            .containsExactly(value);
+                    assertThat(mesh.logs
+                                    .metric(
+                                            "sum by (p) (count_over_time(" + each + " [1h]))",
+                                            Steps.instant(TestMesh.NOW_MILLIS),
+                                            false)
+                                    .series())
+                            .as("%s", each)
+                            .extracting(series -> series.labels().get("p"))
+                            .containsExactly(value);
+                }
+            }
+        }
+    }
+
+    @Test
+    void halfOfASurrogatePairInAPushedLineBecomesTheReplacementCharacter() throws Exception {
+        String body = "{\"streams\":[{\"stream\":{\"job\":\"a\"},\"values\":[[\"1\",\"x\\ud83d\"]]}]}";
+        assertThat(LokiPush.read(body.getBytes(UTF_8), true)
+                        .get(0)
+                        .log()
+                        .getBody()
+                        .getStringValue())
+                .isEqualTo("x\ufffd");
+    }
+
+    @Test
+    void theLinesAroundAHitIncludeThoseWhoseFieldsAreNotConfirmed() throws Exception {
+        odd = true;
+        try (TestMesh mesh = new TestMesh(directory, 2)) {
+            fill(mesh, "json", 30);
+            String id = mesh.logs
+                    .search(SearchLogsRequest.newBuilder()
+                            .setService("followed")
+                            .build())
+                    .getLogs(0)
+                    .getId();
+            assertThat(mesh.logs
+                            .search(SearchLogsRequest.newBuilder()
+                                    .setAround(id)
+                                    .setLimit(50)
+                                    .build())
+                            .getLogsList())
+                    .hasSize(30);
+        }
+    }
+
+    @Test
+    void anInstantQueryReturnsAsManySeriesAsTheManualStates() throws Exception {
+        try (TestMesh mesh = new TestMesh(directory, 1)) {
+            for (int from = 0; from < 110_000; from += 5_000) {
+                push(
+                        mesh,
+                        "n1",
+                        IntStream.range(from, from + 5_000)
+                                .mapToObj(id -> List.of(START + "000000", "id=" + id))
+                                .toList());
+            }
+            String query = "sum by (id) (count_over_time({} | logfmt | id < %d [1h]))";
+            assertThat(values(mesh, query.formatted(90_000))).hasSize(90_000);
+            assertThatThrownBy(() -> values(mesh, query.formatted(110_000)))
+                    .hasMessageContaining("32 MiB")
+                    .hasMessageNotContaining("step");
         }
     }
 

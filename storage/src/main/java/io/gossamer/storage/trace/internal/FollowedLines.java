@@ -19,12 +19,39 @@ public final class FollowedLines {
     /** The attribute that holds the line if the body does not. */
     public static final String LINE = "gossamer.line";
 
+    /** The scope's version if a query's parser has confirmed the fields. It must change whenever a parser's results do. */
+    private static final String CONFIRMED = "1";
+
     private static final String FILE = "log.file.path";
 
     private FollowedLines() {}
 
     public static boolean areFrom(Origin origin) {
         return origin.scope().getName().equals(SCOPE);
+    }
+
+    /** Whether the fields of the records can stand in for parsing their lines. Never for those from before release 0.7. */
+    public static boolean areConfirmed(Origin origin) {
+        return areFrom(origin) && origin.scope().getVersion().equals(CONFIRMED);
+    }
+
+    /** The origin for those of its records that {@link #areConfirmed}. */
+    public static Origin confirmed(Origin origin) {
+        return withVersion(origin, CONFIRMED);
+    }
+
+    /** The origin that the confirmed and the other lines of one source have in common. */
+    public static Origin source(Origin origin) {
+        return areConfirmed(origin) ? withVersion(origin, "") : origin;
+    }
+
+    private static Origin withVersion(Origin origin, String version) {
+        return new Origin(
+                        origin.resource(),
+                        origin.resourceSchemaUrl(),
+                        origin.scope().toBuilder().setVersion(version).build(),
+                        origin.scopeSchemaUrl())
+                .withNode(origin.node());
     }
 
     /** Whether a release before 0.6 read the records from a file, and kept only the message and fields of a JSON line. */
