@@ -40,7 +40,7 @@ public final class StoredFields {
     /** Marks the entries whose fields agree with their lines. Neither may change afterwards. */
     public static List<LogEntry> confirm(List<LogEntry> entries) {
         StoredFields fields = new StoredFields();
-        Map<Origin, Origin> confirmed = new IdentityHashMap<>();
+        IdentityHashMap<Origin, Origin> confirmed = new IdentityHashMap<>();
         List<LogEntry> result = new ArrayList<>(entries.size());
         for (LogEntry entry : entries) {
             result.add(

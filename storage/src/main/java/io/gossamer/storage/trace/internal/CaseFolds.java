@@ -42,8 +42,8 @@ final class CaseFolds {
 
     /** Not zero if one of eight bytes can end such a character. */
     private static long lastBytes(long word) {
-        long kelvin = word ^ (0xaa * ONES);
-        long longS = word ^ (0xbf * ONES);
+        long kelvin = word ^ 0xaaaaaaaaaaaaaaaaL;
+        long longS = word ^ 0xbfbfbfbfbfbfbfbfL;
         return (((kelvin - ONES) & ~kelvin) | ((longS - ONES) & ~longS)) & HIGH_BITS;
     }
 
