@@ -181,6 +181,10 @@ public final class LogLine {
         for (int field = 0; field < row.fieldCount(); field++) {
             all.putIfAbsent(row.fieldLabel(field), row.fieldText(field));
         }
+        // No filter sees a field with one of these names.
+        all.remove(ERROR);
+        all.remove(ERROR_DETAILS);
+        all.computeIfPresent("severity_number", (name, field) -> metadata(name));
         all.keySet()
                 .removeIf(name ->
                         changes.containsKey(name) || !stream.labels().get(name).isEmpty());

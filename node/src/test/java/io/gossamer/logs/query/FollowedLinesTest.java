@@ -277,6 +277,21 @@ class FollowedLinesTest {
     }
 
     @Test
+    void aFieldIsNotListedAsAnErrorThatNoFilterSees() throws Exception {
+        try (TestMesh mesh = new TestMesh(directory, 1)) {
+            String text = "{\"ts\":\"" + Instant.ofEpochMilli(START) + "\",\"__error__\":\"x\",\"u\":1}\n";
+            mesh.stores.get("n1").appendLogs(follow(Files.writeString(directory.resolve("app.log"), text)));
+            SearchLogsRequest search = SearchLogsRequest.newBuilder()
+                    .setQuery("{} | __error__=``")
+                    .setLabels(true)
+                    .build();
+            assertThat(mesh.logs.search(search).getLogs(0).getMetadataMap())
+                    .containsKey("u")
+                    .doesNotContainKey("__error__");
+        }
+    }
+
+    @Test
     void theLinesAroundAHitIncludeThoseWhoseFieldsAreNotConfirmed() throws Exception {
         odd = true;
         try (TestMesh mesh = new TestMesh(directory, 2)) {
