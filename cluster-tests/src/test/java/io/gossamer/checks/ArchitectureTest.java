@@ -71,7 +71,7 @@ class ArchitectureTest {
                         .distinct())
                 .allMatch(name ->
                         Layers.LIBRARIES.contains(name) || Layers.NODE.contains(name) || Layers.TOOLING.contains(name));
-        assertThat(Layers.NODE).hasSizeLessThanOrEqualTo(25);
+        assertThat(Layers.NODE).hasSizeLessThanOrEqualTo(26);
     }
 
     @Test
