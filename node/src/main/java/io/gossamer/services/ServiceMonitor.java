@@ -154,7 +154,8 @@ public final class ServiceMonitor {
         new TreeMap<>(received)
                 .forEach((node, each) -> calls.add(node, each.report(), (now - each.atNanos()) / 1_000_000));
         calls.assess(byService.values(), settings, id -> assessments.get(id) instanceof Assessment.Troubled, unixMillis)
-                .forEach((id, assessment) -> found.merge(id, assessment, (own, ofCalls) -> withCalls(id, own, ofCalls)));
+                .forEach(
+                        (id, assessment) -> found.merge(id, assessment, (own, ofCalls) -> withCalls(id, own, ofCalls)));
         assessments = found;
         counted = byService;
         called = calls.pairs();
@@ -220,7 +221,9 @@ public final class ServiceMonitor {
             // A caller's troubles are filed under the servers that it calls.
             Stream.concat(
                             Stream.of(name),
-                            called.stream().filter(pair -> pair.caller().equals(name) && pair.isTroubled()).map(CallPair::callee))
+                            called.stream()
+                                    .filter(pair -> pair.caller().equals(name) && pair.isTroubled())
+                                    .map(CallPair::callee))
                     .distinct()
                     .forEach(service -> Stream.of(ServiceRule.values())
                             .forEach(rule -> ofCalls(service, rule).ifPresent(conditions::add)));
@@ -241,7 +244,9 @@ public final class ServiceMonitor {
                         .setRule(rule.ruleName)
                         .setCounts(ConditionText.calls(rule, own))
                         .setVerdict(ConditionText.verdict(
-                                rule, assessment(rule, ServiceId.of(name).key()), config.get().window()))
+                                rule,
+                                assessment(rule, ServiceId.of(name).key()),
+                                config.get().window()))
                         .build());
     }
 

@@ -1,9 +1,9 @@
 package io.gossamer.services;
 
-import io.gossamer.services.calls.CallJudge;
 import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.ServiceHealthReport.Calls;
 import io.gossamer.proto.ServiceHealthReport.Silence;
+import io.gossamer.services.calls.CallJudge;
 import io.gossamer.services.calls.CallLimits;
 import io.gossamer.topology.ServiceId;
 import java.util.List;
@@ -53,7 +53,10 @@ final class StoppedCalls {
                 pair.caller() + " " + absence,
                 AlertDetails.newBuilder()
                         .setAbsence(absence)
-                        .setLostCalls(pair.caller() + " " + (stopped.getStopReason().startsWith(CallJudge.RECONNECTS) ? stopped.getStopReason() : loss))
+                        .setLostCalls(pair.caller() + " "
+                                + (stopped.getStopReason().startsWith(CallJudge.RECONNECTS)
+                                        ? stopped.getStopReason()
+                                        : loss))
                         .build(),
                 unixMillis - stopped.getStoppedMillis(),
                 stopped.getStoppedMillis() >= CallLimits.RESTART_MILLIS,

@@ -1,6 +1,5 @@
 package io.gossamer.cli;
 
-import java.time.Duration;
 import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
@@ -21,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -141,7 +141,9 @@ class CallsMeshTest {
             PrometheusClient promQl = new PrometheusClient(node.ports().http());
             await().pollInterval(Duration.ofSeconds(1)).until(() -> {
                 report("n1", payments(30, 10));
-                return promQl.values("count_over_time(gossamer_calls_failed_total[1m]) > 5").size() == 1;
+                return promQl.values("count_over_time(gossamer_calls_failed_total[1m]) > 5")
+                                .size()
+                        == 1;
             });
         }
         try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of())) {

@@ -57,7 +57,8 @@ class CallSymptomsTest {
             assertThat(system.run(120, healthy).monitor.symptoms()).isEmpty();
             assertThat(system.raised.values())
                     .as("what lets the alert resolve")
-                    .allMatch(symptom -> system.monitor.assessment(symptom.rule(), symptom.key()) instanceof Assessment.Healthy);
+                    .allMatch(symptom ->
+                            system.monitor.assessment(symptom.rule(), symptom.key()) instanceof Assessment.Healthy);
             assertThat(system.summaries()).as("after the repair, seed %d", seed).hasSize(1);
         }
     }
@@ -84,7 +85,8 @@ class CallSymptomsTest {
     @Test
     void refusalsWithoutAKnownOwnerPageIfAKnownCallerLosesItsCalls() throws Exception {
         raises(QUERIES, system -> system.pair(HOST, "db").fails(REFUSED, 1), 40, true, ".*programs on h1 to db fail.*");
-        CalledSystem system = after(1, QUERIES).run(60, each -> each.pair(HOST, "db").fails(REFUSED, 3));
+        CalledSystem system =
+                after(1, QUERIES).run(60, each -> each.pair(HOST, "db").fails(REFUSED, 3));
         assertThat(system.run(20, QUERIES).ripe()).as("soon after the repair").isEmpty();
     }
 
@@ -121,7 +123,9 @@ class CallSymptomsTest {
     void callersThatGiveUpAreTheSameTroubleAsTheHang() throws Exception {
         raises(
                 QUERIES,
-                system -> system.pair("worker", "db").waits(3, 1 + system.seconds % 10).fails(ABANDONED, 0.3),
+                system -> system.pair("worker", "db")
+                        .waits(3, 1 + system.seconds % 10)
+                        .fails(ABANDONED, 0.3),
                 180,
                 true,
                 "calls from worker to db get no answer.*");

@@ -41,6 +41,7 @@ class OutageReplayTest {
             Map.entry("workers provider-hangs", 35),
             Map.entry("workers managed-database-locked", 28),
             Map.entry("workers-2 z-worker-killed", 50),
+            Map.entry("parcels-1 c-consumer-crashes", 55),
             Map.entry("kubernetes-1 kubernetes-probe-port", 39),
             Map.entry("compose compose-port-taken", 28),
             Map.entry("compose compose-wrong-host", 36));

@@ -28,14 +28,15 @@ final class Victims {
         // A target or measured calls mostly show the outage of a site once more.
         boolean ofCalls = isOfCalls(symptom);
         boolean named = symptom.getRule().equals(Rules.TARGET_DOWN) || ofCalls
-                ? (site || !ofCalls) && incident.symptoms.stream()
-                        .noneMatch(other -> mesh.isSite(other)
-                                && !isOfCalls(other)
-                                && Paging.isDue(other)
-                                && Math.abs(mesh.onsetNanos(other) - onset) <= PagingLimits.SITES_TOGETHER_NANOS)
+                ? (site || !ofCalls)
+                        && incident.symptoms.stream()
+                                .noneMatch(other -> mesh.isSite(other)
+                                        && !isOfCalls(other)
+                                        && Paging.isDue(other)
+                                        && Math.abs(mesh.onsetNanos(other) - onset)
+                                                <= PagingLimits.SITES_TOGETHER_NANOS)
                 : site
                         || (symptom.getRule().equals(ServiceRule.ERRORS.ruleName)
-
                                 && incident.lead.filter(lead -> !lead.hasClearSince()).stream()
                                         .flatMap(lead -> lead.getNotificationsList().stream())
                                         .filter(NotificationRecord::hasDoneAt)

@@ -115,7 +115,8 @@ public final class CallJudge {
                                 p95 -> slowMillis.apply(key.callee(), p95),
                                 p95 -> stalledMillis.apply(key.callee(), p95)),
                         displacesOthers(pair))));
-        judged.replaceAll((pair, calls) -> pair.isRecoveringUnknown() ? calls.withSuccesses(ofKnownCallers(pair, judged)) : calls);
+        judged.replaceAll((pair, calls) ->
+                pair.isRecoveringUnknown() ? calls.withSuccesses(ofKnownCallers(pair, judged)) : calls);
         Set<PairBaseline> suspects = new HashSet<>();
         pairs.values().forEach(pair -> explainStop(pair, judged, suspects));
         pairs.values().forEach(pair -> pair.learn(window.getDurationMillis(), suspects.contains(pair)));

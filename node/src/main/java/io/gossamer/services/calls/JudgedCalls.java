@@ -71,7 +71,14 @@ public record JudgedCalls(
         Delays withAbandoned(int count) {
             int all = Math.max(stalled, hanging + count);
             return new Delays(
-                    Math.max(timed, all), all, Math.max(slower, all), hanging + count, waiting, unacknowledged, millis, usualMillis);
+                    Math.max(timed, all),
+                    all,
+                    Math.max(slower, all),
+                    hanging + count,
+                    waiting,
+                    unacknowledged,
+                    millis,
+                    usualMillis);
         }
     }
 

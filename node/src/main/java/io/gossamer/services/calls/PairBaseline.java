@@ -240,7 +240,8 @@ final class PairBaseline {
                 rows,
                 window.getWatchedShare(),
                 new JudgedCalls.Habit(
-                        established || displaced || isRecoveringUnknown(), protocol,
+                        established || displaced || isRecoveringUnknown(),
+                        protocol,
                         successes.usualPerSecond() + oneWay.usualPerSecond(),
                         successes.recentPerSecond()
                                 + (asks ? 0 : 1e3 * counts.getOneWay() / window.getDurationMillis()),
@@ -258,7 +259,9 @@ final class PairBaseline {
     /** The callers of a server that hangs give up sooner or later. That is the same trouble, and must not be reported anew. */
     private boolean areGivenUp(Failures failed, Delays delayed) {
         return failed.count() > 0
-                && failed.commonest().filter(each -> each.getKind() == CallFailures.Kind.ABANDONED).isPresent()
+                && failed.commonest()
+                        .filter(each -> each.getKind() == CallFailures.Kind.ABANDONED)
+                        .isPresent()
                 && 2 * failed.count() >= counts.getSucceeded() - delayed.stalled();
     }
 
