@@ -55,9 +55,14 @@ final class PagingRound implements Paging.Context {
         // The incidents have seen the alert as it was. Its cause may have to rise with it, or be replaced.
         boolean wasLinked =
                 !before.getCauseId().isEmpty() && !before.getCauseId().equals(before.getInhibitedBy());
+        boolean outlasted = causes.stream()
+                .flatMap(id -> incidents.view().alert(id).stream())
+                .anyMatch(cause -> isCurrent(cause, before) && !isCurrent(cause, alert));
         boolean changed = causes.isEmpty()
                 ? wasLinked
-                : !Paging.isDue(before) || !Severities.isAtLeast(before.getSeverity(), alert.getSeverity());
+                : outlasted
+                        || !Paging.isDue(before)
+                        || !Severities.isAtLeast(before.getSeverity(), alert.getSeverity());
         Optional<Relation.Awaits> awaited = relations.stream()
                 .flatMap(each -> each instanceof Relation.Awaits awaits ? Stream.of(awaits) : Stream.empty())
                 .findFirst()
