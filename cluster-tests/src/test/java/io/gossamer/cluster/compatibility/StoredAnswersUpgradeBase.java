@@ -97,11 +97,15 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
         }
     }
 
-    /** An incident's {@code seenAt}, after its flags, is when the asked node saw it, which differs between nodes and boots. */
+    /**
+     * An incident's {@code seenAt}, after its flags, is when the asked node saw it, which differs between nodes and boots. The failed
+     * spans may open an incident, which each new leader describes again, so only its identity and its start must stay.
+     */
     private static List<String> rows(String query, String answer) {
         return answer.lines()
                 .map(row -> query.startsWith("incidents")
                         ? row.replaceAll("(,(?:true|false)),[\\d-]+T[\\d:.]+Z", "$1")
+                                .replaceAll("^(\\w+,root_cause,\\w+,shop),.*?(,[\\d-]+T[\\d:.]+Z),.*", "$1$2")
                         : row)
                 .toList();
     }
