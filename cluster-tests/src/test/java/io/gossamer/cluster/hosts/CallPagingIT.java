@@ -44,7 +44,12 @@ class CallPagingIT {
             assertThat(incidents(host)).isEmpty();
 
             host.run("redis-cli config set maxmemory 1");
-            Await.until("an incident", 90, () -> !incidents(host).isEmpty());
+            try {
+                Await.until("an incident", 90, () -> !incidents(host).isEmpty());
+            } catch (IllegalStateException timeout) {
+                throw new AssertionError(
+                        get(host, "calls") + "\n" + get(host, "alerts") + "\n" + host.read("/mnt/output-0"), timeout);
+            }
 
             assertThat(incidents(host)).singleElement().satisfies(incident -> {
                 assertThat(incident.get("severity").getAsString()).isEqualTo("critical");
