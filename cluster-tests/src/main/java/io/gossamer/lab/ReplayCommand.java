@@ -156,6 +156,15 @@ final class ReplayCommand implements Callable<Integer> {
                                 + (each.isFiring()
                                         ? " " + alert.getSeverity() + " " + alert.getRule() + ": " + alert.getSummary()
                                         : " resolved"));
+                if (verbose && each.isFiring() && alert.hasCause()) {
+                    print.accept(each.atMs(), "  headline: " + alert.getCause().getHeadline());
+                    alert.getCause()
+                            .getEvidenceList()
+                            .forEach(evidence -> print.accept(each.atMs(), "  evidence: " + evidence.getText()));
+                    alert.getCause()
+                            .getChangesList()
+                            .forEach(change -> print.accept(each.atMs(), "  change: " + change.getSummary()));
+                }
             }
             if (verbose || !isVaried()) {
                 printByScenario(run.truth(), lines);

@@ -18,7 +18,15 @@ public final class Announcements {
 
     private Announcements() {}
 
-    static Optional<LateFailure> find(AlertRecordOrBuilder speaker, String victim) {
+    /** The entry for a victim or for its alert. An alert that has been announced is not announced again in other words. */
+    static Optional<LateFailure> find(AlertRecordOrBuilder speaker, String alertId, Victim victim) {
+        return speaker.getLateFailuresList().stream()
+                .filter(entry -> entry.getVictim().equals(victim.name())
+                        || entry.getAlertId().equals(alertId))
+                .findFirst();
+    }
+
+    private static Optional<LateFailure> find(AlertRecordOrBuilder speaker, String victim) {
         return speaker.getLateFailuresList().stream()
                 .filter(entry -> entry.getVictim().equals(victim))
                 .findFirst();
@@ -35,28 +43,38 @@ public final class Announcements {
 
     /** Notes the services that an alert's own text names, for as long as no receiver can have got an earlier text. */
     public static void noteOwnVictims(AlertRecord.Builder speaker) {
-        if (speaker.hasCause() && isUnsent(speaker)) {
-            CauseSuspect cause = speaker.getCause();
-            Stream.concat(Stream.of(cause.getService()), cause.getAffectedServicesList().stream())
-                    .filter(name -> !name.isEmpty()
-                            && canAdd(speaker)
-                            && find(speaker, name).isEmpty())
+        if (isUnsent(speaker) && (speaker.hasCause() || speaker.getLateFailuresCount() > 0)) {
+            List<String> named = namedBy(speaker.getCause());
+            List<LateFailure> kept = speaker.getLateFailuresList().stream()
+                    .filter(entry -> !entry.getText().isEmpty() || named.contains(entry.getVictim()))
+                    .toList();
+            speaker.clearLateFailures().addAllLateFailures(kept);
+            named.stream()
+                    .filter(name -> canAdd(speaker) && find(speaker, name).isEmpty())
                     .forEach(name -> speaker.addLateFailuresBuilder().setVictim(name));
-            speaker.getLateFailuresBuilderList().stream()
-                    .filter(entry -> cause.getAffectedServicesList().contains(entry.getVictim()))
-                    .forEach(LateFailure.Builder::clearText);
         }
     }
 
-    /** Has the speaker's next message name the victim of another alert. */
+    private static List<String> namedBy(CauseSuspect cause) {
+        return Stream.concat(Stream.of(cause.getService()), cause.getAffectedServicesList().stream())
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+
+    /** Has the speaker's next message name the victim of another alert, even if the speaker's own text no longer does by then. */
     public static void add(AlertRecord.Builder speaker, String alertId, Victim victim, long nowNanos) {
-        if (canAdd(speaker) && find(speaker, victim.name()).isEmpty()) {
+        if (!canAdd(speaker)) {
+            return;
+        }
+        if (find(speaker, alertId, victim).isEmpty()) {
             speaker.addLateFailuresBuilder()
-                    .setAlertId(alertId)
                     .setVictim(victim.name())
-                    .setText(Escape.truncate(victim.text(), TEXT_LENGTH_MAX))
                     .setAddedStateNanos(isUnsent(speaker) ? 0 : nowNanos);
         }
+        speaker.getLateFailuresBuilderList().stream()
+                .filter(entry -> entry.getVictim().equals(victim.name())
+                        && entry.getText().isEmpty())
+                .forEach(entry -> entry.setAlertId(alertId).setText(Escape.truncate(victim.text(), TEXT_LENGTH_MAX)));
     }
 
     /** A rise of the severity repeats what was announced, and must not understate it. */
@@ -93,7 +111,9 @@ public final class Announcements {
         return speaker.getLateFailuresList().stream()
                 .filter(entry -> message.getTransition().equals(Paging.FIRING)
                         && entry.getAddedStateNanos() > toldNanos
-                        && !entry.getText().isEmpty())
+                        && !entry.getText().isEmpty()
+                        && (entry.getAddedStateNanos() > 0
+                                || !namedBy(speaker.getCause()).contains(entry.getVictim())))
                 .map(LateFailure::getText)
                 .toList();
     }

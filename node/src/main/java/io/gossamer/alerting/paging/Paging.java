@@ -121,7 +121,7 @@ public final class Paging {
     /** Whether the receiver has got {@code other} at the alert's severity or above, in a message that names the alert's victim. */
     private boolean hasDelivered(AlertRecord other, AlertRecord alert, String receiver) {
         long namedNanos = toBeNamed(other, alert)
-                .map(victim -> Announcements.find(other, victim.name())
+                .map(victim -> Announcements.find(other, alert.getId(), victim)
                         .map(LateFailure::getAddedStateNanos)
                         .orElse(Long.MAX_VALUE))
                 .orElse(0L);
@@ -130,12 +130,20 @@ public final class Paging {
                         && message.getQueuedAt().getStateNanos() >= namedNanos);
     }
 
-    /** Whether a cause that was sent has ended before it could name the alert's victim, which should then recover too. */
+    /** Whether an alert that was sent has ended with the cause before it could name this one's victim, which should then recover too. */
     private boolean isOver(AlertRecord other, AlertRecord alert, String receiver) {
-        return (other.hasClearSince() || other.hasResolvedAt())
-                && related.explains(other, alert)
+        return hasEnded(other)
+                && related.incidentOf(alert).stream()
+                        .anyMatch(cause -> hasEnded(cause)
+                                && related.explains(cause, alert)
+                                && !cause.getId().equals(alert.getId())
+                                && context.isCurrent(cause, alert))
                 && asSevere(other, alert, receiver).stream()
                         .anyMatch(message -> message.getState() != NotificationState.NOTIFICATION_FAILED);
+    }
+
+    private static boolean hasEnded(AlertRecord alert) {
+        return alert.hasClearSince() || alert.hasResolvedAt();
     }
 
     /** @param ahead whether {@code other} comes first in their incident, so that two alerts never wait for each other */
@@ -149,14 +157,13 @@ public final class Paging {
                                         && decision.getOutcome() == PagingDecision.Outcome.COVERED)
                 : messages.get(messages.size() - 1).getState() != NotificationState.NOTIFICATION_FAILED;
         return onItsWay
-                && !other.hasResolvedAt()
-                && !other.hasClearSince()
+                && !hasEnded(other)
                 && !isMuted(other)
                 && Severities.isAtLeast(other.getSeverity(), alert.getSeverity())
                 && context.isRouted(other, receiver)
                 && (!other.hasFiringAt()
                         || Announcements.canAdd(other)
-                        || toBeNamed(other, alert).stream().allMatch(victim -> Announcements.find(other, victim.name())
+                        || toBeNamed(other, alert).stream().allMatch(victim -> Announcements.find(other, alert.getId(), victim)
                                 .isPresent()));
     }
 

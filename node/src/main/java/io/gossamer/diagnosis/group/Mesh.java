@@ -63,6 +63,13 @@ record Mesh(
                         && !(alert.hasResolvedAt() && alert.getRule().equals(CausePlan.RULE)));
     }
 
+    /** The open alerts that are linked to this one, or to the alert that leads it. */
+    List<AlertRecord> linkedWith(AlertRecord lead) {
+        String top = leadOf(lead).orElse(lead).getId();
+        return oldestFirst(alert ->
+                alert.getCauseId().equals(lead.getId()) || alert.getCauseId().equals(top));
+    }
+
     /** An open or resolved alert. */
     Optional<AlertRecord> find(String id) {
         return Optional.ofNullable(control.open().get(id)).or(() -> control.resolved().stream()

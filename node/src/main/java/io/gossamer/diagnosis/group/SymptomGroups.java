@@ -374,6 +374,7 @@ final class SymptomGroups {
     private void joinWitness(AlertRecord symptom) {
         Witnesses.of(symptom, mesh, findings).stream()
                 .filter(alert -> SymptomAlerts.isFiring(alert) && canLead(alert))
+                .filter(alert -> !Victims.isLaterOutage(symptom, mesh.linkedWith(alert), mesh))
                 .findFirst()
                 .ifPresent(lead -> assign(symptom, incident(Optional.of(lead))));
     }
@@ -408,8 +409,7 @@ final class SymptomGroups {
     /** Without a common cause, a flood of errors stands for no outage, and one site not for a later one. */
     private boolean mayJoin(AlertRecord symptom, OpenIncident incident) {
         List<AlertRecord> members = new ArrayList<>(incident.symptoms);
-        incident.lead.ifPresent(lead ->
-                members.addAll(mesh.oldestFirst(alert -> alert.getCauseId().equals(lead.getId()))));
+        incident.lead.ifPresent(lead -> members.addAll(mesh.linkedWith(lead)));
         return (incident.symptoms.isEmpty()
                         || FloodAlerts.isFlood(symptom)
                         || !incident.symptoms.stream().allMatch(FloodAlerts::isFlood))
