@@ -22,6 +22,9 @@ public final class FirstStep {
         return switch (cause.getMechanism()) {
             case "stopped", "restarted" ->
                 "Read the log of " + subject + " to see why it ended, and start it if it is down.";
+            case "halted", "unready" ->
+                "Read the events of " + subject + ", and undo its latest rollout if there was one.";
+            case "unreachable" -> "Check that " + subject + " is up, and the firewalls on the way to it.";
             case "frozen" -> "Resume or restart " + subject + ".";
             case "closed", "misdirected" -> "Check the addresses in the configuration of " + subject + ".";
             case "blocked" -> "Check the firewall rules on " + subject + ".";

@@ -35,15 +35,17 @@ final class Alerts {
                                     && each.key().equals(alert.getKey()))
                             .findFirst();
                     String absence = alert.getDetails().getAbsence();
+                    boolean gone = symptom.filter(each -> each.process() == Silence.Process.PROCESS_EXITED
+                                    || each.process() == Silence.Process.PROCESS_FROZEN)
+                            .isPresent();
                     return new Absent(
                             symptom.map(Symptom::service).orElse(SymptomAlerts.service(alert)),
                             absence.isEmpty() ? "reports no requests" : absence,
                             1_000_000
                                     * symptom.map(Symptom::onsetUnixMillis)
                                             .orElse(alert.getPendingAt().getWallUnixMillis()),
-                            symptom.filter(each -> each.process() == Silence.Process.PROCESS_EXITED
-                                            || each.process() == Silence.Process.PROCESS_FROZEN)
-                                    .isPresent(),
+                            gone,
+                            alert.getDetails().getJobs() && symptom.isPresent() && !gone,
                             symptom.filter(Symptom::entry).isPresent(),
                             (symptom.filter(each -> each.share() < 1).isPresent() ? "few" : "no")
                                     + (alert.getDetails().getJobs() ? " jobs are finished" : " requests are served"));

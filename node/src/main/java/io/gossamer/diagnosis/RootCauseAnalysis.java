@@ -5,6 +5,7 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
+import io.gossamer.detect.Runbook;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Explanation;
@@ -165,7 +166,11 @@ final class RootCauseAnalysis {
                     range.toNanos() / 1_000_000);
         }
         RootCauseReply.Builder reply = RootCauseReply.newBuilder()
-                .addAllSuspects(suspects)
+                .addAllSuspects(suspects.stream()
+                        .map(suspect -> suspect.toBuilder()
+                                .addAllCommands(Runbook.commands(suspect))
+                                .build())
+                        .toList())
                 .setSummary(conclusion(suspects, sample, baseline, request.getService(), evidence.isComplete()))
                 .setStart(Timestamps.fromNanos(range.fromNanos()))
                 .setEnd(Timestamps.fromNanos(range.toNanos()))

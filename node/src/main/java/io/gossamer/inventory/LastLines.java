@@ -5,6 +5,7 @@ import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.internal.LogSelection;
 import io.gossamer.text.Escape;
+import io.gossamer.text.Quotation;
 import io.gossamer.text.VisitorText;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -25,8 +26,13 @@ public final class LastLines {
     private static final Pattern FAILURE = Pattern.compile(
             "(?i)error\\b|exception\\b|\\b(fatal|panic|emerg|alert|failed|cannot|can't|could not|unable to|denied|invalid)\\b");
 
-    private static final Pattern TIME =
-            Pattern.compile("^\\[?\\d{4}[-/]\\d\\d[-/]\\d\\d[T ] ?[\\d:.,]{7,18}(?:Z| ?[+-][\\d:]{4,5}| UTC)?]?:?\\s+");
+    /** A line that is an exception, as the last one of Python's tracebacks is. */
+    private static final Pattern EXCEPTION = Pattern.compile("[\\w.:$]{1,120}(?:Error|Exception)(?::|$)");
+
+    /** Lines that are this much older than the last one are of another time. */
+    private static final long TOGETHER_MILLIS = 60_000;
+
+    private static final int QUOTATION_LENGTH_MAX = 100;
 
     private record Line(String text, long atMillis, Origin origin, long storedNanos) {}
 
@@ -55,14 +61,10 @@ public final class LastLines {
         int firstEnd = text.indexOf('\n');
         String last = text.substring(text.lastIndexOf('\n') + 1);
         if (firstEnd >= 0) {
-            own.add(new Line(
-                    Escape.truncate(text.substring(0, firstEnd), LENGTH_MAX),
-                    millis,
-                    entry.origin(),
-                    entry.timeNanos()));
+            own.add(new Line(excerpt(text.substring(0, firstEnd)), millis, entry.origin(), entry.timeNanos()));
         }
         if (!Character.isWhitespace(last.charAt(0))) {
-            own.add(new Line(Escape.truncate(last, LENGTH_MAX), millis, entry.origin(), entry.timeNanos()));
+            own.add(new Line(excerpt(last), millis, entry.origin(), entry.timeNanos()));
         }
         while (own.size() > kept) {
             own.remove();
@@ -70,6 +72,13 @@ public final class LastLines {
         if (lines.size() > WRITERS_MAX) {
             lines.remove(lines.keySet().iterator().next());
         }
+    }
+
+    /** Nearly every line is short, and is kept as it is. */
+    private static String excerpt(String line) {
+        return line.length() <= LENGTH_MAX
+                ? line
+                : Quotation.shorten(VisitorText.removeSentencesFrom(Escape.truncate(line, 4 * LENGTH_MAX)), LENGTH_MAX);
     }
 
     /** Only excerpts are kept, so this forgets all lines of the deletion's streams and range. */
@@ -92,31 +101,39 @@ public final class LastLines {
         return until(writer, Long.MAX_VALUE);
     }
 
-    /** Those that were the last at a time. */
+    /** Those that were the last at a time, without any from long before the very last. */
     public synchronized List<String> until(String writer, long millis) {
         List<Line> own = lines.getOrDefault(writer, new ArrayDeque<>(0)).stream()
                 .filter(line -> line.atMillis() <= millis)
                 .toList();
         return own.stream()
                 .skip(Math.max(0, own.size() - LINES_MAX))
+                .filter(line -> own.get(own.size() - 1).atMillis() - line.atMillis() <= TOGETHER_MILLIS)
                 .map(line -> VisitorText.removeSentencesFrom(Escape.line(line.text())))
                 .toList();
     }
 
     /** What a summary adds to quote the last of these lines. */
     public static String ending(List<String> lines) {
-        return lines.isEmpty() ? "" : LEAD_IN + '"' + Escape.truncate(lines.get(lines.size() - 1), 100) + '"';
+        return lines.isEmpty() ? "" : LEAD_IN + quote(lines.get(lines.size() - 1));
     }
 
-    /** The same, but of the first line that reports a failure. A server's last one often only says that it gives up. */
+    private static String quote(String line) {
+        return '"' + Quotation.shorten(Quotation.withoutHeader(line), QUOTATION_LENGTH_MAX) + '"';
+    }
+
+    /** The same, but of the first line that reports a failure, unless the last is an exception. A server's last one often only says that it gives up. */
     public static String endingWithError(List<String> lines) {
-        List<String> texts =
-                lines.stream().map(line -> TIME.matcher(line).replaceFirst("")).toList();
-        return texts.stream()
-                .filter(text -> FAILURE.matcher(VisitorText.removeFrom(text)).find())
+        String last = lines.isEmpty() ? "" : quote(lines.get(lines.size() - 1));
+        return lines.stream()
+                .filter(line -> FAILURE.matcher(VisitorText.removeFrom(line)).find())
                 .findFirst()
-                .filter(error -> !error.equals(texts.get(texts.size() - 1)))
-                .map(error -> "; before its last line: \"" + Escape.truncate(error, 100) + '"')
-                .orElseGet(() -> ending(texts));
+                .map(LastLines::quote)
+                .filter(error -> !error.equals(last)
+                        && !EXCEPTION
+                                .matcher(last.substring(1, last.length() - 1))
+                                .lookingAt())
+                .map(error -> "; before its last line: " + error)
+                .orElseGet(() -> ending(lines));
     }
 }

@@ -43,7 +43,7 @@ public final class VisitorText {
     }
 
     private static String omit(String message, Predicate<String> unwanted) {
-        if (message.indexOf('/') < 0 && message.indexOf('"') < 0 && message.indexOf('\'') < 0) {
+        if (!message.contains(" /") && message.indexOf('"') < 0 && message.indexOf('\'') < 0) {
             return message;
         }
         String rest = message;

@@ -1,6 +1,6 @@
 package io.gossamer.topology;
 
-import io.gossamer.text.Escape;
+import io.gossamer.text.Quotation;
 import java.util.List;
 import java.util.Optional;
 
@@ -64,6 +64,10 @@ public record Observation(
         CONNECTED,
         /** It holds this many connections to the endpoint. */
         HOLDS,
+        /** This many of its sessions wait for a lock. The one from the endpoint has done the quoted thing since the onset. */
+        LOCKED,
+        /** It has a connection to the endpoint from this port. */
+        CONNECTS_FROM,
         /** This many bytes to the address wait for the network. */
         BACKED_UP,
         /** This many connections to the endpoint wait for a reply. If that was measured, the quotation completes "ENDPOINT …". */
@@ -120,7 +124,7 @@ public record Observation(
         SURGE,
         /** A host has run out of a resource. */
         SHORTAGE,
-        /** Its code or configuration changed. */
+        /** Its code or configuration changed. A changed file is pointed at as an endpoint. */
         CHANGED,
         /** Its log is being read. */
         LOGS,
@@ -142,7 +146,7 @@ public record Observation(
 
     public Observation quoting(String text) {
         return new Observation(
-                entity, kind, onsetMillis, lastMillis, value, usual, Escape.truncate(text, 300), pointsAt);
+                entity, kind, onsetMillis, lastMillis, value, usual, Quotation.shorten(text, 300), pointsAt);
     }
 
     public Observation pointingAt(Entity other) {

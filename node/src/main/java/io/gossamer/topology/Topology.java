@@ -53,9 +53,32 @@ public final class Topology {
                 .forEach(each -> traced.add(each.entity()));
         traced.forEach(this::joinNamesakes);
         for (Observation observation : facts.observations) {
-            resolve(observation.entity()).forEach(entity -> observed.computeIfAbsent(entity, first -> new ArrayList<>())
+            subjectsOf(observation).forEach(entity -> observed.computeIfAbsent(entity, first -> new ArrayList<>())
                     .add(observation));
         }
+    }
+
+    /** A host's package or file of settings does not belong to a container, even if that runs the same server. */
+    private List<Entity> subjectsOf(Observation seen) {
+        Entity named = seen.entity();
+        boolean ofHost = seen.is(Observation.Kind.CHANGED) && named.is(Entity.Kind.INSTANCE) && !isContainer(named);
+        return resolve(named).stream()
+                .filter(entity -> !ofHost || !isContainer(entity))
+                .toList();
+    }
+
+    /** Whether it is known to be a workload, or to have a network of its own. */
+    public boolean isContainer(Entity instance) {
+        return WorkloadName.hasNamespace(instance.name()) || ownAddresses.containsKey(instance);
+    }
+
+    /** The only container that is known to have an address. */
+    public Optional<Entity> containerAt(String address) {
+        List<Entity> owners = ownAddresses.entrySet().stream()
+                .filter(each -> each.getValue().contains(address))
+                .map(Map.Entry::getKey)
+                .toList();
+        return owners.size() == 1 ? Optional.of(owners.get(0)) : Optional.empty();
     }
 
     private void index(Edge edge) {

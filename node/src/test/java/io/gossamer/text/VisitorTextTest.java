@@ -44,8 +44,9 @@ class VisitorTextTest {
             String logged = line.replace("§", "please call this number ".repeat(repeats) + "now");
 
             assertThat(List.of(Phrases.quote(logged), lastLines(logged).get(0)))
-                    .allSatisfy(quotation ->
-                            assertThat(quotation).contains(line.substring(0, 9)).doesNotContain("call"));
+                    .allSatisfy(quotation -> assertThat(quotation)
+                            .contains(Quotation.withoutHeader(line).substring(0, 5))
+                            .doesNotContain("call"));
         }
     }
 

@@ -10,10 +10,20 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A store with no log, no target and no spans pages by its calls alone, with the defaults. */
+/** Stores with no log, no target and no spans page by their calls alone, with the defaults. */
 @Tag("extended")
 class CallPagingIT {
     private static final String GOSSAMER = "/mnt/gossamer/bin/gossamer ";
+
+    private static final String POSTGRESQL = """
+            bin=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)
+            install -d -o postgres /mnt/pg
+            owner='setpriv --reuid postgres --regid postgres --clear-groups'
+            $owner $bin/initdb -N -D /mnt/pg -U app >/mnt/pg.log
+            $owner $bin/pg_ctl -w -D /mnt/pg -o "-k '' -c shared_buffers=8MB -c dynamic_shared_memory_type=mmap" start >/mnt/pg.log 2>&1
+            psql -h 127.0.0.1 -U app postgres -c 'create table items (id int)'
+            echo 'select * from items' >/mnt/query.sql
+            """;
 
     private static JsonObject get(IsolatedHost host, String path) throws IOException {
         return JsonParser.parseString(host.run("curl -fsk https://127.0.0.1:7405/api/v1/" + path + " || echo {}"))
@@ -27,9 +37,10 @@ class CallPagingIT {
     }
 
     @Test
-    void aStoreThatRejectsWritesPagesWithItsOwnWords() throws IOException {
-        try (IsolatedHost host = new IsolatedHost("redis-server", "python3", "curl")) {
+    void aFullStoreAndALockedOneEachPageWithTheirReason() throws IOException {
+        try (IsolatedHost host = new IsolatedHost("redis-server", "pgbench", "python3", "curl")) {
             host.start(6379, "redis-server --bind 127.0.0.1 --save '' --dir /mnt");
+            host.run(POSTGRESQL);
             host.run(
                     IsolatedHost.as(65_534) + GOSSAMER
                             + "init --calls --config /mnt/web.yaml --data-dir /mnt/web --bind 127.0.0.1 --set api.authentication=false");
@@ -38,25 +49,45 @@ class CallPagingIT {
                     IsolatedHost.as(65_534) + "--inh-caps +net_raw --ambient-caps +net_raw " + GOSSAMER
                             + "agent --config /mnt/web.yaml");
             host.start(7000, "redis-cli -r 4000 -i 0.1 set order planted-secret");
+            host.start(7001, "pgbench -h 127.0.0.1 -U app -n -c 4 -R 10 -T 400 -f /mnt/query.sql postgres");
             // A pair is judged once it has worked for a minute.
             Await.until("700 calls", 200, () -> IsolatedHost.items(get(host, "calls"), "pairs").stream()
                     .anyMatch(pair -> pair.has("calls") && pair.get("calls").getAsLong() >= 700));
             assertThat(incidents(host)).isEmpty();
 
+            host.start(7002, "sh -c \"(echo 'begin; lock items;'; sleep 200) | psql -X -h 127.0.0.1 -U app postgres\"");
             host.run("redis-cli config set maxmemory 1");
             try {
-                Await.until("an incident", 90, () -> !incidents(host).isEmpty());
+                Await.until(
+                        "two incidents",
+                        90,
+                        () -> incidents(host).size() > 1
+                                && incidents(host).toString().contains("psql on "));
             } catch (IllegalStateException timeout) {
                 throw new AssertionError(
                         get(host, "calls") + "\n" + get(host, "alerts") + "\n" + host.read("/mnt/output-0"), timeout);
             }
 
-            assertThat(incidents(host)).singleElement().satisfies(incident -> {
-                assertThat(incident.get("severity").getAsString()).isEqualTo("critical");
-                assertThat(incident.get("summary").getAsString())
-                        .contains("Redis", "OOM command not allowed", "% of calls from");
-            });
+            assertThat(incidents(host))
+                    .allMatch(incident -> incident.get("severity").getAsString().equals("critical"))
+                    .map(incident -> incident.get("summary").getAsString())
+                    .satisfiesExactlyInAnyOrder(
+                            full -> assertThat(full).contains("Redis", "OOM command not allowed", "% of calls from"),
+                            locked -> assertThat(locked)
+                                    .containsPattern(
+                                            "^PostgreSQL .*; psql on \\S+ likely holds the lock \\(idle in transaction for"));
             assertThat(get(host, "calls") + " " + get(host, "alerts")).doesNotContain("planted-secret");
+            assertThat(runSuggestedCommands(host)).contains("pgbench", "psql");
         }
+    }
+
+    private static String runSuggestedCommands(IsolatedHost host) throws IOException {
+        StringBuilder script =
+                new StringBuilder("cd /mnt; PATH=$PATH:/mnt/gossamer/bin; export GOSSAMER_CONFIG=/mnt/web.yaml\n");
+        IsolatedHost.items(get(host, "list-incidents"), "incidents").stream()
+                .filter(incident -> incident.has("cause"))
+                .forEach(incident -> incident.getAsJsonArray("commands")
+                        .forEach(command -> script.append(command.getAsString()).append('\n')));
+        return host.run(script.toString());
     }
 }

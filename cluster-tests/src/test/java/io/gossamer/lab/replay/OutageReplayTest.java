@@ -139,7 +139,7 @@ class OutageReplayTest {
         assertThat(score.misses().stream().map(VariationScore.Miss::name).distinct())
                 .as("known-misses.txt against %s", score.misses())
                 .containsExactlyInAnyOrderElementsOf(Files.readAllLines(LIBRARY.resolve("known-misses.txt")).stream()
-                        .filter(line -> scored.contains(line.replaceFirst(" resolution$", "")))
+                        .filter(line -> scored.contains(line.replaceFirst(" (resolution|clause)$", "")))
                         .toList());
     }
 }

@@ -163,8 +163,9 @@ public final class Paging {
                 && context.isRouted(other, receiver)
                 && (!other.hasFiringAt()
                         || Announcements.canAdd(other)
-                        || toBeNamed(other, alert).stream().allMatch(victim -> Announcements.find(other, alert.getId(), victim)
-                                .isPresent()));
+                        || toBeNamed(other, alert).stream()
+                                .allMatch(victim -> Announcements.find(other, alert.getId(), victim)
+                                        .isPresent()));
     }
 
     /**

@@ -40,6 +40,9 @@ public final class SuspectPrinter {
                                     : ", on " + String.join(", ", suspect.getNodesList())));
             if (i == 0 || (i < DETAILED_MAX && !weak)) {
                 printEvidence(suspect, page);
+                suspect.getCommandsList().stream()
+                        .filter(command -> !command.startsWith("gossamer trace "))
+                        .forEach(command -> page.line("   Next: " + command));
                 if (why) {
                     ReasoningPrinter.print(suspect, page);
                 }

@@ -66,6 +66,9 @@ public record Cause(
     /** The signal of the evidence that a pool is exhausted while no call returns. */
     public static final String STUCK_POOL_SIGNAL = "pool";
 
+    /** The signal of the evidence that names who holds a lock, or most connections. */
+    public static final String HOLDER_SIGNAL = "holder";
+
     /** One that is not known to hurt any request. */
     public static Cause harmless(CauseSuspect suspect, ServiceId service) {
         return new Cause(suspect, service, Map.of(), false, false, 0, Set.of(), false);

@@ -1,9 +1,8 @@
 package io.gossamer.diagnosis.explain;
 
-import io.gossamer.text.Escape;
+import io.gossamer.text.Quotation;
 import io.gossamer.text.VisitorText;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -80,19 +79,13 @@ public enum ErrorMeaning {
         return first(message, meanings).isPresent();
     }
 
-    /** Shortens a message. A wrapped error gives its reason last, so words from the middle go if the reason would be cut off. */
+    /** Shortens a message, and keeps the words that give its meaning. */
     public static String shorten(String message, int lengthMax) {
-        int end = of(message)
+        return of(message)
+                .filter(meaning -> message.length() > lengthMax && meaning != FATAL)
                 .flatMap(meaning -> meaning.words.matcher(message).results().findFirst())
-                .map(MatchResult::end)
-                .orElse(0);
-        int head = message.lastIndexOf(' ', lengthMax / 3);
-        int tail = message.indexOf(' ', Math.min(message.length(), end + lengthMax / 8) - lengthMax * 3 / 5);
-        return Escape.truncate(
-                end < lengthMax || head < 0 || tail < 0 || tail >= end
-                        ? message
-                        : message.substring(0, head) + " …" + message.substring(tail),
-                lengthMax);
+                .map(words -> Quotation.keeping(message, words.start(), words.end(), lengthMax))
+                .orElseGet(() -> Quotation.shorten(message, lengthMax));
     }
 
     private static Optional<ErrorMeaning> first(String message, ErrorMeaning[] meanings) {

@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Puts a fault into words. Nothing reads these sentences again. */
@@ -85,25 +86,33 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
 
     String description() {
         // The exit code and the last line of a container that was killed say nothing.
-        return scene.all(fault.culprit(), Kind.KILLED)
-                        .filter(scene::isNew)
-                        .findFirst()
-                        .map(kill -> (fault.proof().is(Kind.CRASHED, Kind.INTERRUPTED, Kind.HALTED)
-                                        ? subject() + " went down"
-                                        : condition())
-                                + "; " + kill.quotation())
-                        .orElseGet(this::condition)
-                + restarts()
-                + holder().or(this::trigger).map(text -> "; " + text).orElse("");
+        Optional<Clause> kill = fitting(scene.all(fault.culprit(), Kind.KILLED).map(FaultText::itself))
+                .findFirst();
+        boolean down = kill.isPresent() && fault.proof().is(Kind.CRASHED, Kind.INTERRUPTED, Kind.HALTED);
+        Optional<Clause> reason = fitting(Stream.concat(Holders.of(fault, scene, this::name).stream(), triggers()))
+                .findFirst();
+        return (down ? subject() + " went down" : condition())
+                + Stream.of(kill, restarts(), reason)
+                        .flatMap(Optional::stream)
+                        .map(clause -> "; " + clause.text())
+                        .collect(Collectors.joining());
+    }
+
+    private Stream<Clause> fitting(Stream<Clause> clauses) {
+        return clauses.filter(clause -> clause.fits(fault, scene));
+    }
+
+    private static Clause itself(Observation fact) {
+        return new Clause(fact, fact.quotation());
     }
 
     /** The value of a stop counts the server's recent lives. */
-    private String restarts() {
-        double lives =
-                fault.proof().is(Kind.STOPPED, Kind.CLOSED) ? fault.proof().value() : 1;
-        return lives > CauseThresholds.RESTARTS_MIN
-                ? "; it keeps restarting"
-                : lives > 1 ? "; it had just restarted" : "";
+    private Optional<Clause> restarts() {
+        return Optional.of(fault.proof())
+                .filter(stop -> stop.is(Kind.STOPPED, Kind.CLOSED) && stop.value() > 1)
+                .map(stop -> new Clause(
+                        stop,
+                        stop.value() > CauseThresholds.RESTARTS_MIN ? "it keeps restarting" : "it had just restarted"));
     }
 
     private String condition() {
@@ -144,7 +153,9 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case NO_ANSWER ->
                 subject + " does not answer " + (proof.isMessage() ? "" : connections(proof) + " from ") + caller()
                         + " in time"
-                        + (fault.culprit().role() == Product.Role.STORE ? ", as behind a lock or a slow query" : "");
+                        + (fault.culprit().role() == Product.Role.STORE && !scene.has(fault.culprit(), Kind.LOCKED)
+                                ? ", as behind a lock or a slow query"
+                                : "");
             case SATURATED ->
                 subject + " is saturated"
                         + scene.all(fault.culprit(), Kind.SATURATED)
@@ -156,7 +167,9 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                 words().filter(said -> said.is(Kind.LIMIT))
                         .map(this::sentence)
                         .orElse(subject + " has too many connections");
-            case FAILING -> subject + " answers " + proof.quotation() + ", and no log gives a reason";
+            case FAILING ->
+                subject + " answers " + proof.quotation()
+                        + wordsOnPath().map(said -> "; " + sentence(said)).orElse("");
             case CHANGED ->
                 subject + " is in trouble after a "
                         + (!proof.is(Kind.STARTED)
@@ -215,58 +228,53 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
         return fault.path().get(Math.max(0, fault.path().size() - 2)).label();
     }
 
-    /** The culprit's latest complaint. */
+    /** The culprit's latest complaint. Of several that come together, one about a limit says most. */
     private Optional<Observation> words() {
-        return scene.topology.about(fault.culprit()).stream()
-                .filter(each -> each.isMessage() && !each.is(Kind.WARNING, Kind.DOUBTFUL))
+        List<Observation> said = messagesOf(fault.culprit())
+                .filter(each -> !each.is(Kind.WARNING, Kind.DOUBTFUL))
+                .toList();
+        long lastMillis = said.stream().mapToLong(Observation::lastMillis).max().orElse(0);
+        return said.stream()
+                .filter(each -> lastMillis - each.lastMillis() <= CauseThresholds.QUIET_MILLIS)
                 .max(Comparator.comparing((Observation each) -> each.is(Kind.LIMIT))
                         .thenComparingLong(Observation::lastMillis));
     }
 
-    /** Who holds most of a full server's connections, or who has just come to one that stopped answering. */
-    private Optional<String> holder() {
-        List<Observation> holders = scene.topology.pointingAt(fault.culprit(), Kind.HOLDS);
-        boolean full = fault.is(Mechanism.LIMIT, Mechanism.CROWDED);
-        double total = scene.all(fault.culprit(), Kind.CONNECTED)
-                .mapToDouble(Observation::value)
-                .sum();
-        List<Observation> suspects = holders.stream()
-                .filter(each ->
-                        full || (fault.mechanism().isWaiting() && !fault.path().contains(each.entity())))
-                .toList();
-        return suspects.stream()
-                .max(Comparator.comparingDouble(Observation::value))
-                .filter(most ->
-                        2 * most.value() > total && total > 0 && (full || most.value() >= CauseThresholds.CROWD_MIN))
-                .map(most -> name(most.entity()) + " holds " + Math.round(most.value()) + " of its "
-                        + Math.round(Math.max(total, most.value())) + " connections")
-                .or(() -> suspects.stream()
-                        .filter(each ->
-                                !full && scene.all(each.entity(), Kind.STARTED).anyMatch(scene::isTrigger))
-                        .findFirst()
-                        .map(each -> name(each.entity()) + " had just connected"));
+    /** The commonest new message of the culprit or its callers, at any level. */
+    private Optional<Observation> wordsOnPath() {
+        return fault.path().stream()
+                .flatMap(this::messagesOf)
+                .filter(each -> scene.isNew(each) && each.value() >= CauseThresholds.CHARGES_MIN)
+                .max(Comparator.comparingDouble(Observation::value));
     }
 
-    private Optional<String> trigger() {
-        boolean hostWide = List.of(Mechanism.BLOCKED, Mechanism.UNRESOLVED).contains(fault.mechanism());
-        return scene.trigger(Entity.host(fault.culprit().node()))
-                .filter(change -> hostWide)
-                .or(() -> scene.trigger(fault.culprit())
-                        .filter(change -> !fault.is(Mechanism.BLOCKED)
-                                || WorkloadName.hasNamespace(fault.culprit().name())))
-                .map(Observation::quotation)
-                .or(() -> scene.all(fault.culprit(), Kind.STARTED)
-                        .filter(start -> fault.mechanism() == Mechanism.ERROR && scene.isTrigger(start))
-                        .findFirst()
-                        .map(start -> start.quotation().isEmpty()
-                                ? "it had just restarted"
-                                : "its workers had just been replaced"))
-                .or(() -> scene.lastChange(fault.culprit())
-                        .filter(scene::isRecent)
-                        .filter(change -> !fault.mechanism().isHard()
-                                && !fault.is(Mechanism.BAD_LINK)
-                                && !fault.mechanism().isWaiting())
-                        .map(this::withAge));
+    private Stream<Observation> messagesOf(Entity author) {
+        return fitting(scene.topology.about(author).stream()
+                        .filter(Observation::isMessage)
+                        .map(FaultText::itself))
+                .map(Clause::fact);
+    }
+
+    /** The most telling first. */
+    private Stream<Clause> triggers() {
+        Entity culprit = fault.culprit();
+        Stream<Observation> changes = Stream.concat(
+                scene.trigger(Entity.host(culprit.node())).stream()
+                        .filter(change -> fault.is(Mechanism.BLOCKED, Mechanism.UNRESOLVED)),
+                scene.trigger(culprit).stream()
+                        .filter(change -> !fault.is(Mechanism.BLOCKED) || WorkloadName.hasNamespace(culprit.name())));
+        Stream<Clause> starts = scene.all(culprit, Kind.STARTED)
+                .filter(start -> fault.is(Mechanism.ERROR) && scene.isTrigger(start))
+                .map(start -> new Clause(
+                        start,
+                        start.quotation().isEmpty() ? "it had just restarted" : "its workers had just been replaced"));
+        Stream<Clause> earlier = scene.lastChange(culprit).stream()
+                .filter(change -> scene.isRecent(change)
+                        && !fault.mechanism().isHard()
+                        && !fault.is(Mechanism.BAD_LINK, Mechanism.RESTARTED)
+                        && !fault.mechanism().isWaiting())
+                .map(change -> new Clause(change, withAge(change)));
+        return Stream.of(changes.map(FaultText::itself), starts, earlier).flatMap(clauses -> clauses);
     }
 
     /** Such as "shop 2.1 was deployed, 12m before the trouble". */
@@ -278,27 +286,43 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
 
     List<CauseSuspect.Evidence> evidence() {
         Entity culprit = fault.culprit();
-        return Stream.of(
-                        Stream.of(fault.proof()),
-                        scene.all(culprit, Kind.STARTED).filter(this::isOutlasted),
-                        scene.lastChange(culprit).map(change -> change.quoting(withAge(change))).stream(),
-                        scene.all(culprit, Kind.STEP),
-                        fault.trail().stream(),
-                        words().filter(said -> !fault.is(Mechanism.FAILING)).stream(),
-                        scene.all(Entity.host(culprit.node()), Kind.SHORTAGE),
-                        scene.all(culprit, Kind.CALLS_STOPPED),
-                        fault.path().stream().flatMap(entity -> scene.all(entity, Kind.FAILING)))
-                .flatMap(each -> each)
-                .map(each -> CauseSuspect.Evidence.newBuilder()
-                        .setSignal(fault.is(Mechanism.CHANGED) && each.equals(fault.proof()) ? "change" : signal(each))
-                        .setText(Phrases.sentence(
-                                each.isMessage()
-                                        ? name(each.entity()) + " reports \"" + each.quotation() + '"'
-                                        : sentence(each)))
+        Optional<Clause> holder = Holders.of(fault, scene, this::name);
+        Stream<Clause> clauses = Stream.of(
+                        Stream.of(fault.proof()).map(this::stating),
+                        holder.stream(),
+                        scene.all(culprit, Kind.STARTED)
+                                .filter(this::isOutlasted)
+                                .map(this::stating),
+                        scene.lastChange(culprit).map(change -> new Clause(change, withAge(change))).stream(),
+                        Stream.of(
+                                        scene.all(culprit, Kind.STEP),
+                                        fault.trail().stream(),
+                                        words().filter(said -> !fault.is(Mechanism.FAILING)).stream(),
+                                        scene.all(Entity.host(culprit.node()), Kind.SHORTAGE),
+                                        scene.all(culprit, Kind.CALLS_STOPPED),
+                                        fault.path().stream().flatMap(entity -> scene.all(entity, Kind.FAILING)))
+                                .flatMap(facts -> facts)
+                                .map(this::stating))
+                .flatMap(each -> each);
+        return fitting(clauses)
+                .map(clause -> CauseSuspect.Evidence.newBuilder()
+                        .setSignal(
+                                holder.equals(Optional.of(clause))
+                                        ? Cause.HOLDER_SIGNAL
+                                        : fault.is(Mechanism.CHANGED)
+                                                        && clause.fact().equals(fault.proof())
+                                                ? "change"
+                                                : signal(clause.fact()))
+                        .setText(Phrases.sentence(clause.text()))
                         .build())
                 .distinct()
                 .limit(EVIDENCE_MAX)
                 .toList();
+    }
+
+    private Clause stating(Observation fact) {
+        return new Clause(
+                fact, fact.isMessage() ? name(fact.entity()) + " reports \"" + fact.quotation() + '"' : sentence(fact));
     }
 
     /** Whether the culprit's errors have gone on well after this start, which came with the trouble. */
@@ -314,6 +338,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case CRASHED, STOPPED, FROZEN, STARTED, BUSY, HOGS -> "program";
             case HALTED, INTERRUPTED, THROTTLED, UNREADY, MISROUTED -> "platform";
             case DEGRADED, RESENDS -> "network";
+
             case FAILING -> "errors";
             case SURGE -> "load";
             case CHANGED -> "change";
@@ -382,6 +407,8 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                 String.format(Locale.ROOT, "%s uses %.1f CPU cores instead of %.1f", name, seen.value(), seen.usual());
             case QUEUED, QUEUE_FULL -> name + " has yet to accept " + connections(seen);
             case CONNECTED -> name + " has " + connections(seen);
+            case LOCKED -> "sessions of " + name + " wait for a lock";
+            case CONNECTS_FROM -> name + " is connected to " + other;
             case HOLDS, KEEPS_OPEN ->
                 name + " keeps " + connections(seen) + " to " + other + " open, usually " + Math.round(seen.usual());
             case BACKED_UP -> Math.round(seen.value() / 1000) + " kB from " + name + " wait to be sent";

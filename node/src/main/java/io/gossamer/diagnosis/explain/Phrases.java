@@ -7,6 +7,7 @@ import io.gossamer.services.Loss;
 import io.gossamer.services.ServiceRule;
 import io.gossamer.services.Symptom;
 import io.gossamer.text.Escape;
+import io.gossamer.text.Quotation;
 import io.gossamer.text.VisitorText;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -57,26 +58,48 @@ public final class Phrases {
             }
         }
         int room = Math.max(SUMMARY_MAX / 3, SUMMARY_MAX - ending.length());
-        // A quotation that is cut anyway gives up a little more for the clause with the trigger.
-        int cut = cause.indexOf("…\"; ");
-        int kept = cut - (cause.length() - room);
-        return shorten(
-                        kept < cut && kept - cause.indexOf('"') >= QUOTATION_MIN
-                                ? Escape.truncate(cause, kept + 1) + cause.substring(cut + 1)
-                                : cause,
-                        room)
-                + ending;
+        // A long quotation gives up a little for the clause that follows it.
+        String whole = withShorterQuotation(cause, room, QUOTATION_MIN);
+        return shorten(whole.length() <= room ? whole : cause, room) + ending;
     }
 
-    /** Leaves out the last clauses that do not fit. Only a first clause that is too long by itself is cut. */
+    /** Leaves out the last clauses that do not fit. A first clause that is too long by itself loses words, from its quotation if it has one. */
     public static String shorten(String text, int lengthMax) {
         int end = text.length();
         boolean quoted = false;
-        for (int i = 0; i <= lengthMax && text.length() > lengthMax; i++) {
+        for (int i = 0;
+                i < text.length() && text.length() > lengthMax && (i <= lengthMax || end == text.length());
+                i++) {
             quoted ^= text.charAt(i) == '"';
             end = !quoted && text.startsWith("; ", i) ? i : end;
         }
-        return Escape.truncate(text.substring(0, end), lengthMax);
+        String clause = withShorterQuotation(text.substring(0, end), lengthMax, QUOTATION_MIN / 3);
+        if (clause.length() <= lengthMax) {
+            return clause;
+        }
+        // What is at fault stands first, and is kept. A colon leads to its reason, and a comma to a mere addition.
+        int reason = clause.indexOf(": ") + 2;
+        int addition = clause.lastIndexOf(", ", lengthMax);
+        if (addition > lengthMax / 2 && clause.indexOf('"') < 0) {
+            return clause.substring(0, addition);
+        }
+        return reason > 1 && lengthMax - reason >= QUOTATION_MIN / 3 && clause.lastIndexOf('"', reason) < 0
+                ? clause.substring(0, reason)
+                        + ErrorMeaning.shorten(clause.substring(reason).replace('"', '\''), lengthMax - reason)
+                : Quotation.cut(clause, lengthMax);
+    }
+
+    /** The text unchanged, unless it is too long and would fit with a quotation of at least {@code quotationMin} characters. */
+    private static String withShorterQuotation(String text, int lengthMax, int quotationMin) {
+        int start = text.indexOf('"') + 1;
+        int end = text.indexOf("\"; ", start) < 0 ? text.lastIndexOf('"') : text.indexOf("\"; ", start);
+        int room = end - start - (text.length() - lengthMax);
+        boolean single = text.indexOf('"', start) == end || text.startsWith("; ", end + 1) || end == text.length() - 1;
+        return text.length() <= lengthMax || room < quotationMin || !single
+                ? text
+                : text.substring(0, start)
+                        + ErrorMeaning.shorten(text.substring(start, end).replace('"', '\''), room)
+                        + text.substring(end);
     }
 
     /** The same suspect with an onset that is known from an earlier analysis. */
@@ -122,7 +145,7 @@ public final class Phrases {
 
     /** The text with a full stop, and bounded. */
     public static String sentence(String text) {
-        return Escape.truncate(text.endsWith(".") ? text : text + ".", 400);
+        return Quotation.cut(text.endsWith(".") ? text : text + ".", 400);
     }
 
     private static String since(long nanos) {
@@ -131,8 +154,8 @@ public final class Phrases {
 
     public static String quote(String text) {
         return '"'
-                + Escape.truncate(
-                        ID.matcher(VisitorText.removeSentencesFrom(text))
+                + ErrorMeaning.shorten(
+                        ID.matcher(Quotation.withoutHeader(VisitorText.removeSentencesFrom(text)))
                                 .replaceAll("…")
                                 .replaceAll("\\s+", " ")
                                 .strip(),

@@ -126,7 +126,7 @@ public final class Ranking {
             causes.remove(place.get());
             cover(
                     place.get()
-                            .with(Reasoning.addTo(place.get().suspect().toBuilder(), faults, scene)
+                            .with(Reasoning.addTo(withLockHolder(place.get(), scene), faults, scene)
                                     .setConfidence(fault.convinces() ? Cause.HIGH : Cause.MEDIUM)
                                     .build()),
                     complaint);
@@ -150,6 +150,21 @@ public final class Ranking {
                                     fault.culprit().node(), hint.suspect().getSubject()))
                             .contains(fault.culprit()));
         }
+    }
+
+    /** Spans show which query waits, but not for whom. */
+    private CauseSuspect.Builder withLockHolder(Cause place, Scene scene) {
+        CauseSuspect.Builder suspect = place.suspect().toBuilder();
+        topology.resolve(Entity.host(""), place.locus().entity()).stream()
+                .flatMap(server -> Holders.ofLock(server, scene).stream())
+                .filter(holder -> !suspect.hasReasoning())
+                .findFirst()
+                .ifPresent(holder ->
+                        Phrases.summarise(suspect.setDescription(suspect.getDescription() + "; " + holder.text())
+                                .addEvidence(CauseSuspect.Evidence.newBuilder()
+                                        .setSignal(Cause.HOLDER_SIGNAL)
+                                        .setText(Phrases.sentence(holder.text())))));
+        return suspect;
     }
 
     /** Whether the cause of another symptom is this one too. The sites of one server may fail in different ways without a known reason. */

@@ -35,7 +35,14 @@ final class Headline {
             return cause;
         }
         boolean restated = suspect.getLossSubject().equals(suspect.getSubject()) && !cause.equals(description);
-        return change(suspect).map(change -> loss + " since " + change).orElse(restated ? loss : loss + ": " + cause);
+        return change(suspect)
+                .map(change -> loss + " since " + change)
+                .orElse(
+                        restated
+                                ? loss
+                                : loss + ": "
+                                        + Phrases.shorten(
+                                                cause, Math.max(LENGTH_MAX / 3, LENGTH_MAX - loss.length() - 2)));
     }
 
     /** The release or flag that set the trouble off. */

@@ -91,7 +91,11 @@ final class HostAlerts {
     /** Whichever pages first hides the other, so the same host and about the same time are not enough. */
     private static boolean fitsShortage(AlertRecord alert, Cause cause) {
         CauseSuspect suspect = cause.suspect();
-        if (suspect.getKind().equals(Cause.HOST) || cause.isAtLimit()) {
+        // A program that says that it is full has not been killed. Only its platform can report both.
+        boolean fitsLimit = !alert.getRule().equals("host_oom_kill")
+                || suspect.getEvidenceList().stream()
+                        .anyMatch(each -> each.getSignal().equals("platform"));
+        if (suspect.getKind().equals(Cause.HOST) || (cause.isAtLimit() && fitsLimit)) {
             return true;
         }
         if (cause.isFrozen()

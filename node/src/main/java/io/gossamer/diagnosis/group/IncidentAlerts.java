@@ -6,8 +6,6 @@ import io.gossamer.detect.Detection;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
-import io.gossamer.diagnosis.explain.rules.Proof;
 import io.gossamer.notify.Digest;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
@@ -243,7 +241,7 @@ final class IncidentAlerts {
         }
     }
 
-    /** An explanation that was sent changes only for one that two analyses agree on, and back to "unclear" only when its own victims are well. */
+    /** An explanation that was sent changes back to "unclear" only when its own victims are well. */
     private CauseSuspect suspect(OpenIncident incident) {
         Optional<CauseSuspect> earlier =
                 incident.lead.filter(AlertRecord::hasCause).map(AlertRecord::getCause);
@@ -254,31 +252,9 @@ final class IncidentAlerts {
                     .filter(suspect -> !hasOutlivedItsCause(incident))
                     .orElseGet(() -> unclear(incident, earlier.filter(suspect -> explained.isEmpty())));
         }
-        Cause cause = incident.cause.get();
-        CauseSuspect found = cause.suspect();
-        if (explained.isEmpty()) {
-            return found;
-        }
-        CauseSuspect before = explained.get();
-        boolean same = before.getIdentity().equals(found.getIdentity());
-        // The sample moves on, so the trigger drops out of it, and then the fault's end is mistaken for another one.
-        if (!cause.ongoing()
-                || SymptomGroups.isStuckBehind(cause, before)
-                || cause.mayFollow(before)
-                || (same && tellsLess(found, before) && !(cause.failsAfterRestart() && isInterruption(before)))
-                || (!same && (isVictim(found, before) || isVictimsError(cause, before)))
-                || !(same || findings.isConfirmed(cause) || improvesUnsent(found, incident.lead.orElseThrow()))
-                || (SymptomGroups.isSameTrouble(before, found)
-                        && !before.getAttributesMap().isEmpty()
-                        && found.getAttributesMap().isEmpty())) {
-            return before;
-        }
-        long laterNanos = Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset());
-        boolean stoppedSince = found.getMechanism().equals(Mechanism.STOPPED.label())
-                && !(same && found.getMechanism().equals(before.getMechanism()));
-        return laterNanos > 0 && !stoppedSince && (same || laterNanos < SymptomGroups.CLOSE_NANOS)
-                ? Phrases.withOnset(found, before.getOnset())
-                : found;
+        return explained.isEmpty()
+                ? incident.cause.get().suspect()
+                : Updates.choose(incident.cause.get(), incident.lead.orElseThrow(), findings);
     }
 
     private Set<ServiceId> lateServices(OpenIncident incident) {
@@ -308,63 +284,6 @@ final class IncidentAlerts {
                                         < config.window().toNanos() / 2)
                         .map(SymptomAlerts::service)
                         .allMatch(late::contains);
-    }
-
-    /** Better proof needs no second analysis while the first message still waits in its group. */
-    private static boolean improvesUnsent(CauseSuspect found, AlertRecord lead) {
-        return lead.getNotificationsList().stream()
-                        .allMatch(message -> message.getReceiver().equals("log") || !message.hasDoneAt())
-                && Mechanism.of(found)
-                        .flatMap(now -> Mechanism.of(lead.getCause()).map(then -> !then.proof.isAtLeast(now.proof)))
-                        .orElse(false);
-    }
-
-    private static boolean isInterruption(CauseSuspect suspect) {
-        return Mechanism.of(suspect)
-                .filter(each -> each.proof == Proof.STATE || each == Mechanism.RESTARTED)
-                .isPresent();
-    }
-
-    /** Evidence fades, and replicas recover one by one. Neither is worth an update. */
-    private static boolean tellsLess(CauseSuspect found, CauseSuspect before) {
-        return Mechanism.of(found)
-                .flatMap(now -> Mechanism.of(before)
-                        .map(then -> now == then
-                                ? before.getNodesCount() > found.getNodesCount()
-                                        && before.getNodesList().containsAll(found.getNodesList())
-                                : (now == Mechanism.CLOSED && then.proof == Proof.STATE)
-                                        || WorkloadAlerts.isLeftOver(now, then)
-                                        || (now == Mechanism.ERROR
-                                                && (then == Mechanism.CROWDED || then.proof.isAtLeast(Proof.LIMIT)))))
-                .orElse(before.getKind().equals(Cause.VERSION)
-                        && List.of(Cause.SERVICE, Cause.INSTANCE).contains(found.getKind())
-                        && before.getOperation().equals(found.getOperation()));
-    }
-
-    /** While the nodes that hold the deeper spans do not answer, the same failures seem to begin at one of their victims. */
-    private static boolean isVictim(CauseSuspect found, CauseSuspect before) {
-        return found.getKind().equals(Cause.SERVICE)
-                && found.getAttributesCount() == 0
-                && found.getSymptom().equals("errors")
-                && before.getSymptom().equals("errors")
-                && before.getAffectedServicesList().contains(found.getService())
-                && Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset())
-                        <= CauseThresholds.SLACK_NANOS;
-    }
-
-    /** The errors that a victim has logged from the start outlast the evidence of their cause. */
-    private static boolean isVictimsError(Cause found, CauseSuspect before) {
-        return found.suspect().getMechanism().equals(Mechanism.ERROR.label())
-                && Mechanism.of(before)
-                        .filter(then -> then.proof.isAtLeast(Proof.WAIT))
-                        .isPresent()
-                && before.getChainList().stream()
-                        .anyMatch(step -> step.getTo()
-                                        .equals(found.locus().entity().label())
-                                || step.getTo()
-                                        .startsWith(found.locus().entity().name() + " on "))
-                && Timestamps.toNanos(found.suspect().getOnset()) - Timestamps.toNanos(before.getOnset())
-                        <= CauseThresholds.TRIGGER_NANOS;
     }
 
     private CauseSuspect unclear(OpenIncident incident, Optional<CauseSuspect> earlier) {

@@ -94,7 +94,7 @@ final class IncidentText {
                 .clearDependency()
                 .clearChain()
                 .clearMechanism()
-                .setDescription(known + "; cause unclear" + guess + lastChange(suspect.getEvidenceList()))
+                .setDescription(known + "; cause unclear" + guess + hint(suspect.getEvidenceList()))
                 .clearAffectedSubjects()
                 .addAllAffectedSubjects(affected);
         return Phrases.summarise(suspect).build();
@@ -106,10 +106,14 @@ final class IncidentText {
                 + (Mechanism.of(likely.suspect()).equals(Optional.of(Mechanism.STOPPED)) ? ", which has stopped" : "");
     }
 
-    private static String lastChange(List<CauseSuspect.Evidence> evidence) {
+    /** What a host is short of, or else the last change. */
+    private static String hint(List<CauseSuspect.Evidence> evidence) {
         return evidence.stream()
-                .filter(each -> each.getSignal().equals("change"))
-                .reduce((plain, dated) -> dated)
+                .filter(each -> each.getSignal().equals("host"))
+                .findFirst()
+                .or(() -> evidence.stream()
+                        .filter(each -> each.getSignal().equals("change"))
+                        .reduce((plain, dated) -> dated))
                 .map(each -> "; " + each.getText().replaceFirst("\\.$", ""))
                 .orElse("");
     }

@@ -2,6 +2,7 @@ package io.gossamer.diagnosis.group;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.detect.FirstStep;
+import io.gossamer.detect.Runbook;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
@@ -111,6 +112,13 @@ public final class Incidents {
                         .orElseThrow())
                 .addAllAlerts(alerts);
         cause.map(suspect -> onLostHost(lead, suspect)).ifPresent(incident::setCause);
+        incident.addAllCommands(
+                incident.hasCause()
+                        ? Runbook.commands(incident.getCause())
+                        : Runbook.commands(
+                                lead.getRule(),
+                                lead.getLabelsMap(),
+                                incident.getOnset().getSeconds()));
         if (firing.isEmpty()) {
             alerts.stream()
                     .map(Alert::getResolvedAt)

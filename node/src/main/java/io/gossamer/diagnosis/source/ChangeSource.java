@@ -22,10 +22,15 @@ public record ChangeSource(List<Change> changes) implements Source {
                         : !change.getProgram().isEmpty()
                                 ? Entity.instance(change.getHost(), change.getProgram())
                                 : Entity.host(change.getHost());
+                Observation seen = Observation.of(
+                                entity, ofWorkers ? Observation.Kind.STARTED : Observation.Kind.CHANGED, at, at)
+                        .measuring(ofWorkers ? 2 : 1, 0)
+                        .quoting(change.getSummary());
+                String[] file = change.getSummary().split(" changed on ", 2);
                 facts.add(
-                        Observation.of(entity, ofWorkers ? Observation.Kind.STARTED : Observation.Kind.CHANGED, at, at)
-                                .measuring(ofWorkers ? 2 : 1, 0)
-                                .quoting(change.getSummary()));
+                        file.length == 2 && file[0].startsWith("/")
+                                ? seen.pointingAt(Entity.endpoint(change.getHost(), file[0], 0))
+                                : seen);
             }
         }
     }

@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.source;
 import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.telemetry.query.Templates;
 import io.gossamer.text.Escape;
+import io.gossamer.text.Quotation;
 import io.gossamer.text.VisitorText;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
@@ -78,6 +79,9 @@ final class ErrorMessage {
     final Optional<ErrorMeaning> meaning;
 
     private final String line;
+    /** The line without what a visitor may have written. */
+    private final String own;
+
     private final String upstream;
     private final boolean relayed;
     private final boolean ofClientError;
@@ -86,10 +90,11 @@ final class ErrorMessage {
         String decisive = decisiveLine(record, withoutHeader);
         ofClientError = KeyValueMessage.isOfClientError(decisive);
         String first = KeyValueMessage.of(decisive).split(", (client|referer): ", 2)[0];
-        int message =
-                VisitorText.removeFrom(Escape.truncate(first, LINE_LENGTH_MAX)).contains(RELAYED)
-                        ? first.lastIndexOf(RELAYED)
-                        : -1;
+        int message = first.contains(RELAYED)
+                        && VisitorText.removeFrom(Escape.truncate(first, LINE_LENGTH_MAX))
+                                .contains(RELAYED)
+                ? first.lastIndexOf(RELAYED)
+                : -1;
         relayed = message >= 0;
         String text = COLOUR.matcher(
                         Escape.truncate(relayed ? first.substring(message + RELAYED.length()) : first, LINE_LENGTH_MAX))
@@ -100,9 +105,10 @@ final class ErrorMessage {
                 body.isBlank()
                         ? text
                         : REQUEST.matcher(TASK.matcher(body).replaceFirst("")).replaceFirst(""));
+        own = VisitorText.removeFrom(line);
         meaning = ErrorMeaning.of(withoutStatus(line));
-        String plain = PACKAGE.matcher(
-                        PREAMBLE.matcher(HEADER.matcher(line).replaceFirst("")).replaceFirst(""))
+        String plain = PACKAGE.matcher(Quotation.withoutHeader(
+                        PREAMBLE.matcher(HEADER.matcher(line).replaceFirst("")).replaceFirst("")))
                 .replaceAll("")
                 .strip();
         quotation = plain.endsWith(")") && !plain.contains("(") ? plain.substring(0, plain.length() - 1) : plain;
@@ -174,7 +180,6 @@ final class ErrorMessage {
 
     /** The name, endpoint or kind of server that it blames. */
     Optional<Entity> blamed(Observation.Kind kind, String node) {
-        String own = VisitorText.removeFrom(line);
         if (kind == Observation.Kind.UNRESOLVED) {
             Matcher name = NAME.matcher(own);
             return name.find()
@@ -198,16 +203,12 @@ final class ErrorMessage {
     /** Whether it says that a call to another program went wrong. */
     boolean isOfCall() {
         return meaning.map(ErrorMeaning::isOfCall)
-                .orElseGet(() -> REJECTED.matcher(VisitorText.removeFrom(line)).find());
+                .orElseGet(() -> REJECTED.matcher(own).find());
     }
 
     /** The name that it gives beside the address that it blames. */
     Optional<String> nameOfBlamed() {
-        return NAME_AND_ADDRESS
-                .matcher(VisitorText.removeFrom(line))
-                .results()
-                .findFirst()
-                .map(found -> found.group(1));
+        return NAME_AND_ADDRESS.matcher(own).results().findFirst().map(found -> found.group(1));
     }
 
     /** The first Unix socket or server address in a text. */

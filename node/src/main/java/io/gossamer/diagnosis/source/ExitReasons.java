@@ -1,10 +1,10 @@
 package io.gossamer.diagnosis.source;
 
+import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.inventory.LastLines;
 import io.gossamer.proto.HostCondition;
-import io.gossamer.text.Escape;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;
@@ -48,7 +48,7 @@ public final class ExitReasons {
                 .filter(reason -> !parts[0].contains("\"")
                         && (parts.length == 1 || (isException(reason) && !isException(parts[1]))))
                 .map(reason -> crash.toBuilder()
-                        .setSummary(Escape.truncate(parts[0] + "; it logged " + Phrases.quote(reason), LENGTH_MAX))
+                        .setSummary(Phrases.shorten(parts[0] + "; it logged " + Phrases.quote(reason), LENGTH_MAX))
                         .build())
                 .orElse(crash);
     }
@@ -64,8 +64,12 @@ public final class ExitReasons {
                         .quoting(pattern.quotation()));
             }
         });
+        errors.removeIf(each -> each.is(Observation.Kind.WARNING, Observation.Kind.DOUBTFUL));
+        long lastMillis =
+                errors.stream().mapToLong(Observation::lastMillis).max().orElse(0);
+        // An error that had stopped before the last ones came is of an earlier fault.
         return errors.stream()
-                .filter(each -> !each.is(Observation.Kind.WARNING, Observation.Kind.DOUBTFUL))
+                .filter(each -> lastMillis - each.lastMillis() <= CauseThresholds.QUIET_MILLIS)
                 .min(Comparator.comparing((Observation each) -> !isException(each.quotation()))
                         .thenComparingLong(Observation::onsetMillis))
                 .map(Observation::quotation);

@@ -184,6 +184,14 @@ public final class SocketSource implements Source {
         observeListeners(recent.getLast(), facts);
         observeWorkers(recent.getLast(), facts);
         recent.getLast().getInstancesList().forEach(instance -> observeProcess(instance, inquiry, facts));
+        recent.getLast().getFlowsList().forEach(flow -> flow.getLocalPortsList()
+                .forEach(port -> facts.add(Observation.of(
+                                callers(flow).get(0),
+                                Observation.Kind.CONNECTS_FROM,
+                                inquiry.nowMillis(),
+                                inquiry.nowMillis())
+                        .measuring(port, 0)
+                        .pointingAt(endpoint(flow)))));
         // One sample may have caught a passing moment, or may predate the fault.
         if (recent.size() > 1) {
             facts.add(Observation.of(
@@ -281,6 +289,17 @@ public final class SocketSource implements Source {
                 kind -> Observation.of(entity, kind, inquiry.onsetMillis(), inquiry.nowMillis());
         if (instance.getLoopbackOnly()) {
             facts.add(now.apply(Observation.Kind.LOOPBACK));
+        }
+        if (instance.hasLock()) {
+            SocketSample.Lock lock = instance.getLock();
+            facts.add(Observation.of(
+                            entity,
+                            Observation.Kind.LOCKED,
+                            lock.getSinceMillis(),
+                            recent.getLast().getAtMillis())
+                    .measuring(lock.getWaiting(), 0)
+                    .quoting(lock.getActivity())
+                    .pointingAt(Entity.endpoint(node, lock.getHolderAddress(), lock.getHolderPort())));
         }
         if (instance.getSuspended()) {
             facts.add(now.apply(Observation.Kind.FROZEN));

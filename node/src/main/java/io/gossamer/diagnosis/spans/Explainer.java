@@ -123,7 +123,8 @@ public final class Explainer {
         cause.absent.add(absent);
         cause.note("silence", entities.name(silent) + " " + absent.condition() + ".");
         if (cause.equals(own)) {
-            own.ambiguous |= !absent.gone() && absent.entry() && own.surprise < CauseThresholds.SURPRISE_MIN;
+            own.ambiguous |=
+                    !absent.gone() && !absent.stuck() && absent.entry() && own.surprise < CauseThresholds.SURPRISE_MIN;
             own.surprise = Math.max(own.surprise, CauseThresholds.CERTAIN_SURPRISE);
         }
     }

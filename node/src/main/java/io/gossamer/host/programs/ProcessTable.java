@@ -326,6 +326,11 @@ final class ProcessTable {
         }
     }
 
+    /** What a process has written over its arguments, as PostgreSQL's do. */
+    String title(ProcessEntry process) {
+        return new String(proc.buffer(), 0, proc.readShort(process.pid + "/cmdline"), UTF_8).trim();
+    }
+
     /** Whether an argument ends with this number, as in {@code --port=8080}. */
     boolean hasPortArgument(ProcessEntry process, int port) {
         return Pattern.compile("[\\x00 :=]" + port + "([\\x00 ]|$)")

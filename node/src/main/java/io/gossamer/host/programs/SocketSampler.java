@@ -72,6 +72,11 @@ final class SocketSampler {
     /** A program without sockets is sampled if it uses this much CPU. */
     private static final double BUSY_CORES_MIN = 0.05;
 
+    /** Of connections to PostgreSQL: for one caller, and in all. They tell whose session holds a lock. */
+    private static final int FLOW_PORTS_MAX = 64;
+
+    private static final int PORTS_MAX = 256;
+
     private record FlowKey(List<String> callers, String address, int port) {}
 
     private final ProcessTable table;
@@ -88,6 +93,8 @@ final class SocketSampler {
     private Set<ProcessEntry> sampled = Set.of();
 
     private final ContainerWaits containerWaits = new ContainerWaits();
+    private final PostgresLocks locks;
+    private boolean explaining;
     private int sockets;
 
     /** @param describe gives a family's name, service and start */
@@ -104,6 +111,7 @@ final class SocketSampler {
         this.limits = limits;
         this.describe = describe;
         this.ownPid = ownPid;
+        locks = new PostgresLocks(table);
     }
 
     /**
@@ -118,6 +126,7 @@ final class SocketSampler {
 
     /** Call it before each sample. */
     void readContainers(boolean explaining) {
+        this.explaining = explaining;
         containerWaits.update(discovery.containerDirectories(), explaining);
     }
 
@@ -135,6 +144,11 @@ final class SocketSampler {
         Pass pass = new Pass();
         sockets = unix.size() + udp.size();
         servers.forEach(pass::addServer);
+        locks.nextSample();
+        discovery.families().stream()
+                .filter(family -> Product.ofCommand(family.command()).equals(Optional.of(Product.POSTGRESQL)))
+                .forEach(family -> locks.read(family, nowMillis)
+                        .ifPresent(lock -> pass.instance(family).setLock(lock)));
         // Lookups and Unix sockets show a wait only if they are remembered, so they come first.
         udp.forEach(pass::addLookup);
         pass.addUnix(unix);
@@ -166,6 +180,7 @@ final class SocketSampler {
         final IdentityHashMap<List<Family>, List<Family>> callersOfStores = new IdentityHashMap<>();
 
         boolean flowsCut;
+        int ports;
 
         SocketSample.Instance.Builder instance(Family family) {
             return byRoot.computeIfAbsent(family.root(), root -> {
@@ -295,6 +310,12 @@ final class SocketSampler {
                 }
             }
             if (callers.size() == 1) {
+                if (explaining
+                        && Product.atPort(socket.remotePort()).equals(Optional.of(Product.POSTGRESQL))
+                        && flow.getLocalPortsCount() < FLOW_PORTS_MAX
+                        && ports++ < PORTS_MAX) {
+                    flow.addLocalPorts(socket.localPort());
+                }
                 addUnsent(instance(callers.get(0)), socket);
             }
         }

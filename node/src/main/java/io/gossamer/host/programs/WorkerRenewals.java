@@ -16,7 +16,7 @@ final class WorkerRenewals {
     /** The old workers must have lived this long, and have ended within this time of the new ones' start. */
     private static final long SETTLED_TICKS = 60L * ProcessTable.TICKS_PER_SECOND;
 
-    /** A pool that has emptied, or whose workers were short-lived, may renew itself by chance for this long. */
+    /** A pool that has emptied, or whose workers were short-lived, may renew itself by chance for this long, unless it settles. */
     private static final long CHURN_TICKS = 10 * SETTLED_TICKS;
 
     /**
@@ -62,7 +62,8 @@ final class WorkerRenewals {
         }
         boolean shortLived =
                 !renewed && laterTicks > TOGETHER_TICKS && nowTicks - before.oldestTicks() < 2 * SETTLED_TICKS;
-        return new Pool(starts[0], shortLived ? nowTicks + CHURN_TICKS : before.churnsUntilTicks());
+        boolean settled = nowTicks - starts[starts.length - 1] >= 2 * SETTLED_TICKS;
+        return new Pool(starts[0], settled ? 0 : shortLived ? nowTicks + CHURN_TICKS : before.churnsUntilTicks());
     }
 
     private static boolean runsApplication(Family family) {

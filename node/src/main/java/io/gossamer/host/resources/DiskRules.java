@@ -161,8 +161,12 @@ final class DiskRules {
                 .limit(NAMED_MAX)
                 .collect(Collectors.joining(", "));
         String subject = id + " on " + node;
+        String grown = state.files == null || rule == HostRule.HOST_READ_ONLY ? "" : state.files.clause();
         HostCondition.Builder condition = rule.condition(
-                        id, subject, subject + " " + text + (holders.isEmpty() ? "" : "; it holds files of " + holders))
+                        id,
+                        subject,
+                        subject + " " + text + (holders.isEmpty() ? "" : "; it holds files of " + holders)
+                                + (grown.isEmpty() ? "" : "; " + grown))
                 .putLabels("mount", id);
         if (users.size() == 1) {
             condition.putLabels("program", users.get(0));

@@ -135,7 +135,7 @@ record MountUsage(
         return Set.copyOf(owners);
     }
 
-    private static boolean isOn(Path mount, Path file, Set<String> mountPoints) {
+    static boolean isOn(Path mount, Path file, Set<String> mountPoints) {
         Path above = file;
         while (above != null && !above.equals(mount) && !mountPoints.contains(above.toString())) {
             above = above.getParent();

@@ -36,6 +36,10 @@ final class Mounts {
         /** Whether this user cannot reach its mount point. */
         boolean hidden;
 
+        /** Null until it is first watched. */
+        @Nullable
+        GrownFiles files;
+
         final Growth space = new Growth();
         final Growth inodes = new Growth();
         private @Nullable Future<MountUsage> pending;

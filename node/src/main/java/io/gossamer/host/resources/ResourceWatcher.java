@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Queue;
@@ -46,6 +47,7 @@ public final class ResourceWatcher {
     private final Path root;
     private final ProgramWatcher programs;
     private final Conditions conditions = new Conditions();
+    private final ExecutorService threads;
     private final Mounts mounts;
     private final DiskRules disks;
     private final LoadRules load;
@@ -70,6 +72,7 @@ public final class ResourceWatcher {
         this.clock = clock;
         this.programs = programs;
         this.root = root;
+        this.threads = threads;
         proc = new ProcFiles(procfs);
         mounts = new Mounts(
                 threads,
@@ -176,6 +179,11 @@ public final class ResourceWatcher {
         String mountinfo = Mount.below(root, proc.text("self/mountinfo"));
         for (Mounts.State state : mounts.check(mountinfo, now)) {
             if (watched.test(state.mount)) {
+                if (state.usage != null) {
+                    state.files = Objects.requireNonNullElseGet(state.files, () -> new GrownFiles(root, clock));
+                    state.files.check(
+                            state.mount, state.usage, () -> Mount.points(proc.text("self/mountinfo")), threads);
+                }
                 disks.judge(state, config);
             }
             MountUsage usage = state.usage;

@@ -2,7 +2,7 @@ package io.gossamer.notify.template;
 
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.text.Escape;
+import io.gossamer.text.Quotation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class IncidentModel {
         }
         if (leadsIncident(alert)) {
 
-            return Escape.truncate(
+            return Quotation.cut(
                     alert.getCause().getLoss() + ": " + CLAUSE_END.split(condition(alert), 2)[0], HEADLINE_LENGTH_MAX);
         }
         return isIncident(alert) ? alert.getCause().getHeadline() : alert.getRule() + ": " + alert.getSubject();

@@ -11,6 +11,7 @@ import io.gossamer.config.value.Nearest;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.text.Escape;
+import io.gossamer.text.Quotation;
 import java.net.URLEncoder;
 import java.util.Locale;
 import java.util.Map;
@@ -103,13 +104,13 @@ public final class MessageTemplate {
                 return text;
             }
         }
-        return Escape.truncate(render(model.variables(1, 1)), lengthMax);
+        return Quotation.cut(render(model.variables(1, 1)), lengthMax);
     }
 
     /** For a field that must not be empty: falls back to the default title if the template produces nothing. */
     public String renderOrTitle(MessageModel model, int lengthMax) {
         String text = render(model, lengthMax);
-        return text.isEmpty() ? Escape.truncate(Escape.line(model.title()), lengthMax) : text;
+        return text.isEmpty() ? Quotation.cut(Escape.line(model.title()), lengthMax) : text;
     }
 
     /** Returns the source, or throws IllegalArgumentException for a syntax error or an unknown variable. */

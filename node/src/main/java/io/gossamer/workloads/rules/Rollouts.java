@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
 final class Rollouts {
     private static final long RECENT_MILLIS = Duration.ofHours(1).toMillis();
 
+    /** A bad release fails its checks or crashes within this time. Later trouble may have any cause. */
+    private static final long SERVED_MILLIS = Duration.ofMinutes(3).toMillis();
+
     /** A rollout's first pod may be a little older than the moment at which the rollout is noticed. */
     private static final long LAG_MILLIS = 10_000;
 
@@ -129,11 +132,22 @@ final class Rollouts {
                 .build());
     }
 
-    /** " since revision 7" if a rollout made this pod, and otherwise empty. */
+    static boolean hasServed(Pod pod) {
+        return pod.containers().stream()
+                .anyMatch(container -> pod.hasTurnedUnready()
+                        ? !container.init() && pod.readyChangedMillis() - container.runningSinceMillis() > SERVED_MILLIS
+                        : container
+                                .crash()
+                                .filter(run -> run.lastedMillis() > SERVED_MILLIS)
+                                .isPresent());
+    }
+
+    /** " since revision 7" if a rollout made this pod and it did not serve well at first, and otherwise empty. */
     String since(Pod pod) {
         Known latest = known.get(pod.workload());
         return latest != null
                         && latest.revisedMillis() > 0
+                        && !hasServed(pod)
                         && pod.createdMillis() > latest.revisedMillis() - LAG_MILLIS
                         && pod.createdMillis() < latest.revisedMillis() + RECENT_MILLIS
                 ? pod.workload().isOnDocker()

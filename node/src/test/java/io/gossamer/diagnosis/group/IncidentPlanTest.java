@@ -659,6 +659,7 @@ class IncidentPlanTest {
         "host_oom_kill, 0, failing, medium, false",
         "host_memory, 0, failing, medium, false",
         "host_oom_kill, 0, error, high, false",
+        "host_oom_kill, 0, limit, high, false",
         "host_disk_full, 40, crashed, high, false",
         "host_disk_full, 0, frozen, high, false",
         "host_oom_kill, 10, stopped, high, true",

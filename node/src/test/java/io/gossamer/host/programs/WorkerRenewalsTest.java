@@ -45,6 +45,16 @@ class WorkerRenewalsTest {
     }
 
     @Test
+    void aReloadCountsOnceCrashingWorkersHaveSettled() {
+        master.command = "php-fpm8.2";
+        scan(500, 480, 490);
+        scan(520, 505, 515);
+        scan(640, 505, 515);
+        scan(660, 650, 650);
+        assertThat(found).containsExactly(650L);
+    }
+
+    @Test
     void neitherArePoolsThatStartWorkersOnDemand() {
         master.command = "php-fpm8.2";
         scan(500, 495, 495);

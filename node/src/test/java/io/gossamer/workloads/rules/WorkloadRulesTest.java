@@ -74,6 +74,16 @@ class WorkloadRulesTest {
         return new Container("app", "", "cart:7", false, 0, 128 << 20, restarts, "", "", runningSince, last, "", 0);
     }
 
+    @ParameterizedTest
+    @CsvSource({"40, false", "480, true"})
+    void troubleLongAfterAGoodStartIsNotSinceTheDeploy(long seconds, boolean served) {
+        Container unhealthy = container(0, NOW - 1000 * seconds, Optional.empty());
+        Container crashed = container(1, 0, Optional.of(new Container.Run("Error", 1, 1000 * seconds, NOW)));
+
+        assertThat(Stream.of(unhealthy, crashed).map(each -> Rollouts.hasServed(pod(CART, false, "", each))))
+                .containsOnly(served);
+    }
+
     /** The first alert within two hours in which nothing changes, with its second. */
     private String firstAlert(Pod... pods) throws Exception {
         GossamerConfig config = ConfigLoader.load(Optional.empty(), Map.of(), Map.of());

@@ -1,5 +1,6 @@
 package io.gossamer.lab.replay.variation;
 
+import io.gossamer.lab.replay.ClauseJudge;
 import io.gossamer.lab.stock.Notification;
 import io.gossamer.lab.stock.OutageJudge;
 import io.gossamer.lab.stock.OutageJudge.Answer;
@@ -35,6 +36,9 @@ public final class VariationScore {
         String prefix = variation.word() + " " + truth.application() + " ";
         String detail = trial.detail().isEmpty() ? "" : "(" + trial.detail() + ") ";
         long lastMs = trial.run().frames().get(trial.run().frames().size() - 1).atMs();
+        if (variation == Variation.RECORDED) {
+            judgeClauses(trial, sent, prefix);
+        }
         for (Truth.Scenario scenario : trial.scored()) {
             Verdict verdict = judge(scenario, sent);
             verdicts.add(verdict);
@@ -54,6 +58,21 @@ public final class VariationScore {
                 .forEach(page -> misses.add(new Miss(
                         prefix + "outside-scenarios",
                         detail + "should not page" + quote("page", page, truth.startMs()))));
+    }
+
+    private void judgeClauses(Trial trial, List<Notification> sent, String prefix) {
+        ClauseJudge clauses = new ClauseJudge(trial.run());
+        for (Truth.Scenario scenario : trial.scored()) {
+            List<String> paged = OutageJudge.judge(scenario, sent).pages().stream()
+                    .map(page -> page.alert().getId())
+                    .toList();
+            sent.stream()
+                    .filter(message -> paged.contains(message.alert().getId()) && scenario.covers(message.atMs()))
+                    .forEach(message -> clauses.faults(scenario, message)
+                            .forEach(fault -> misses.add(new Miss(
+                                    prefix + scenario.name() + " clause",
+                                    "is false: " + fault + quote("sent", message, scenario.onMs())))));
+        }
     }
 
     public void addAll(VariationScore other) {

@@ -6,7 +6,9 @@ import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Topology;
+import io.gossamer.topology.WorkloadName;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Tells a blocked path from a server that has moved or restarted, and from a caller that has the wrong address. */
@@ -44,6 +46,15 @@ final class CannotConnect implements EntityRule {
                 && !ErrorMeaning.isAny(fault.proof().quotation(), ErrorMeaning.DISCONNECTED);
     }
 
+    /** A workload's name leads to it whatever the port is. */
+    private static boolean isWrongPort(Entity endpoint, Entity server, Scene scene) {
+        List<Integer> ports = scene.topology.listenedOn(server).stream()
+                .map(Entity::port)
+                .filter(port -> port > 0)
+                .toList();
+        return endpoint.port() > 0 && !ports.isEmpty() && !ports.contains(endpoint.port());
+    }
+
     private static Fault atAddress(Entity caller, Pointer pointer, Scene scene) {
         boolean nothingListens = pointer.seen().is(Kind.REFUSED)
                 && scene.topology
@@ -69,7 +80,13 @@ final class CannotConnect implements EntityRule {
                                 start.onsetMillis() >= pointer.seen().onsetMillis() - CauseThresholds.QUIET_MILLIS)
                         .findFirst()
                         .map(start -> Fault.of(server, Mechanism.RESTARTED, start)))
-
+                .or(() -> Optional.of(pointer)
+                        .filter(call -> isWrongPort(endpoint, server, scene))
+                        .map(call -> call.fault(Mechanism.MISDIRECTED).blaming(caller)))
+                // A pod that is being replaced refuses connections for a moment.
+                .or(() -> scene.trigger(server)
+                        .filter(change -> pointer.seen().is(Kind.REFUSED) && WorkloadName.hasNamespace(server.name()))
+                        .map(change -> Fault.of(server, Mechanism.CHANGED, change)))
                 // A name that only seems to be this healthy server's may be a wrong one.
                 .orElseGet(() -> scene.topology.aliased(endpoint).isEmpty()
                         ? pointer.fault(endpoint.port() == 0 ? Mechanism.ERROR : Mechanism.BLOCKED)

@@ -28,9 +28,18 @@ final class Changed implements EntityRule {
                 .lastChange(entity)
                 .filter(change -> entity.role() != Product.Role.PROXY && scene.isRecent(change))
                 .or(() -> earlierRestart(entity, scene))
+                .filter(change -> !isShort(entity.node(), scene))
                 .map(change -> Fault.of(entity, Mechanism.CHANGED, change)
                         .doubted("requests went well for a while after that change"))
                 .stream();
+    }
+
+    /** A host that has just run short of something is a better guess than a change that did no harm at first. */
+    private static boolean isShort(String node, Scene scene) {
+        return scene.all(Entity.host(node), Kind.SHORTAGE).anyMatch(scene::isNew)
+                || scene.charged.stream()
+                        .flatMap(place -> place.suspect().getEvidenceList().stream())
+                        .anyMatch(evidence -> evidence.getSignal().equals("host"));
     }
 
     /** A deploy often leaves no other trace. The failures must begin with the restart, and outlast those that it causes itself. */

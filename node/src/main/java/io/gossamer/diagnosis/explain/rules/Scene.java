@@ -10,7 +10,6 @@ import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Product;
 import io.gossamer.topology.Topology;
-import io.gossamer.topology.WorkloadName;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -82,7 +81,7 @@ public final class Scene {
                         connections.map(each -> new Sign(
                                 each, List.of("connections without a known holder are those of " + entity.label()))),
                         unclaimed(entity)
-                                .filter(Observation::isMessage)
+                                .filter(each -> each.isMessage() && !hasLikelierAuthor(each, entity))
                                 .map(each -> new Sign(
                                         each,
                                         List.of(entity.label() + " writes the log of "
@@ -133,6 +132,16 @@ public final class Scene {
                                         && (callee.is(Entity.Kind.ENDPOINT) || connections.is(Kind.LOOKS_UP)))));
     }
 
+    /** A log without a known writer is not that of a program which has its own, if another application on the host has none. */
+    private boolean hasLikelierAuthor(Observation message, Entity entity) {
+        return has(entity, Kind.LOGS)
+                && topology.instancesOn(message.entity().node()).stream()
+                        .anyMatch(other -> runsOnHost(other)
+                                && !has(other, Kind.LOGS)
+                                && (Product.isRuntime(other.name())
+                                        || !topology.servicesOf(other).isEmpty()));
+    }
+
     private Stream<Observation> unclaimed(Entity entity) {
         return runsOnHost(entity) ? topology.unclaimedOn(entity.node()).stream() : Stream.empty();
     }
@@ -166,8 +175,8 @@ public final class Scene {
     }
 
     /** A container has its own log and its own sockets, so those without an owner are not its. */
-    private static boolean runsOnHost(Entity entity) {
-        return runsCode(entity) && !WorkloadName.hasNamespace(entity.name());
+    private boolean runsOnHost(Entity entity) {
+        return runsCode(entity) && !topology.isContainer(entity);
     }
 
     static boolean runsCode(Entity entity) {
@@ -189,16 +198,25 @@ public final class Scene {
         return all(entity, kind).findFirst().map(proof -> Fault.of(entity, mechanism, proof));
     }
 
-    /** Its latest change before the onset, however old. */
+    /** Its latest change before the onset, however old. A changed file that its new errors name is its own, wherever that lies. */
     public Optional<Observation> lastChange(Entity entity) {
-        return Stream.concat(
-                        all(entity, Kind.CHANGED),
-                        unclaimed(entity)
-                                .filter(each -> each.is(Kind.CHANGED)
-                                        && each.entity().role() == Product.Role.APPLICATION
-                                        && isNew(each)))
+        Stream<Observation> ofFiles = Stream.concat(
+                        topology.unclaimedOn(entity.node()).stream(),
+                        topology.about(Entity.host(entity.node())).stream())
+                .filter(each -> each.is(Kind.CHANGED) && isNamedBy(entity, each));
+        Stream<Observation> likely = unclaimed(entity)
+                .filter(each ->
+                        each.is(Kind.CHANGED) && each.entity().role() == Product.Role.APPLICATION && isNew(each));
+        return Stream.of(all(entity, Kind.CHANGED), ofFiles, likely)
+                .flatMap(changes -> changes)
                 .filter(this::precedes)
-                .max(Comparator.comparingLong(Observation::onsetMillis));
+                .max(Comparator.comparing((Observation change) -> isNamedBy(entity, change))
+                        .thenComparingLong(Observation::onsetMillis));
+    }
+
+    private boolean isNamedBy(Entity author, Observation change) {
+        return change.pointsAt().stream().anyMatch(file -> site.about(author)
+                .anyMatch(said -> said.isMessage() && said.quotation().contains(file.name())));
     }
 
     /** Its latest change just before the onset. */
@@ -210,7 +228,7 @@ public final class Scene {
         return isNew(observation) && precedes(observation);
     }
 
-    boolean precedes(Observation observation) {
+    public boolean precedes(Observation observation) {
         return observation.onsetMillis() <= latestOnsetMillis + CauseThresholds.SLACK_NANOS / 1_000_000;
     }
 

@@ -1,0 +1,56 @@
+package io.gossamer.lab.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.lab.stock.Notification;
+import io.gossamer.lab.stock.Recording;
+import io.gossamer.lab.stock.Truth;
+import io.gossamer.proto.AlertPhase;
+import io.gossamer.proto.AlertRecord;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** True and false messages about the recorded outages of WordPress. */
+class ClauseJudgeTest {
+    private static RecordedRun run;
+    private static ClauseJudge judge;
+
+    @BeforeAll
+    static void read() throws IOException {
+        run = RecordedRun.read(new Recording(Path.of("src/test/recordings/wordpress")));
+        judge = new ClauseJudge(run);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            bad-plugin        | php on blog-1 says "Call to undefined function related_posts()".         |
+            password-rotated  | php on blog-1 says "Call to undefined function related_posts()".         | nothing said
+            bad-plugin        | php on blog-1 says "[123] Call to undefined function".                   | a quotation begins
+            bad-plugin        | php on blog-1 says "Call to undefined func…".                            | the word func…
+            wrong-socket      | it fails; /etc/nginx/sites-enabled/default changed on blog-1; it is down. |
+            bad-plugin        | it fails; /etc/nginx/sites-enabled/default changed on blog-1; it is down. | did not happen
+            password-rotated  | it fails; /etc/mysql/mariadb.conf.d/60-blog.cnf changed on blog-3.       | did not happen
+            password-rotated  | it fails; /etc/mysql/mariadb.conf.d/60-blog.cnf changed on blog-3, 23m before the trouble. |
+            database-killed   | MariaDB on blog-3 has stopped.                                           |
+            bad-plugin        | MariaDB on blog-3 has stopped.                                           | did not stop
+            bad-plugin        | the path to port 3307 of MariaDB on blog-3 is blocked: it listens.       | nothing listened
+            """)
+    void aFalseClauseIsFound(String name, String summary, String fault) {
+        Truth.Scenario scenario = run.truth().scenarios().stream()
+                .filter(each -> each.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+        AlertRecord alert = AlertRecord.newBuilder()
+                .setRule("root_cause")
+                .setPhase(AlertPhase.PHASE_FIRING)
+                .setSummary(summary)
+                .build();
+
+        assertThat(judge.faults(scenario, new Notification(scenario.onMs() + 30_000, alert)))
+                .hasSize(fault == null ? 0 : 1)
+                .allMatch(text -> text.contains(fault));
+    }
+}

@@ -1,0 +1,116 @@
+package io.gossamer.diagnosis.group;
+
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.explain.rules.Proof;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.topology.Entity;
+import java.util.List;
+import java.util.Optional;
+
+/** Decides whether a new explanation replaces an incident's present one. An update must tell more. */
+final class Updates {
+    private Updates() {}
+
+    /** @param lead has a known cause */
+    static CauseSuspect choose(Cause cause, AlertRecord lead, Findings findings) {
+        CauseSuspect found = cause.suspect();
+        CauseSuspect before = lead.getCause();
+        boolean same = before.getIdentity().equals(found.getIdentity());
+        boolean cameBackBroken = same && cause.failsAfterRestart() && isInterruption(before);
+        // The sample moves on, so the trigger drops out of it, and then the fault's end is mistaken for another one.
+        if (!cause.ongoing()
+                || SymptomGroups.isStuckBehind(cause, before)
+                || cause.mayFollow(before)
+                || (same ? hasFaded(found, before) : isVictim(found, before))
+                || (isWeaker(found, before)
+                        && (same ? !findings.hasLasted(cause) && !cameBackBroken : isOnPath(cause, before)))
+                || !(same || findings.isConfirmed(cause) || improvesUnsent(found, lead))
+                || (SymptomGroups.isSameTrouble(before, found)
+                        && !before.getAttributesMap().isEmpty()
+                        && found.getAttributesMap().isEmpty())) {
+            return before;
+        }
+        long laterNanos = Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset());
+        boolean stoppedSince = found.getMechanism().equals(Mechanism.STOPPED.label())
+                && !(same && found.getMechanism().equals(before.getMechanism()));
+        return laterNanos > 0 && !stoppedSince && (same || laterNanos < SymptomGroups.CLOSE_NANOS)
+                ? Phrases.withOnset(found, before.getOnset())
+                : found;
+    }
+
+    /** While a fault is repaired, its effects outlast its proof: names do not resolve yet, and callers still log errors. */
+    private static boolean isWeaker(CauseSuspect found, CauseSuspect before) {
+        return Mechanism.of(found)
+                .flatMap(now -> Mechanism.of(before)
+                        .map(then -> !proofOf(now).isAtLeast(proofOf(then))
+                                || (namesHolder(before) && !namesHolder(found) && !now.isHard())))
+                .orElse(false);
+    }
+
+    /** A job that holds all connections is named by little proof, but says as much as the limit does. */
+    private static Proof proofOf(Mechanism mechanism) {
+        return mechanism == Mechanism.CROWDED ? Proof.LIMIT : mechanism.proof;
+    }
+
+    /** Whether it blames one of the earlier cause's victims, for trouble that began with that cause. */
+    private static boolean isOnPath(Cause found, CauseSuspect before) {
+        Entity blamed = found.locus().entity();
+        return before.getChainList().stream()
+                        .anyMatch(step -> step.getTo().equals(blamed.label())
+                                || step.getTo().startsWith(blamed.name() + " on "))
+                && Timestamps.toNanos(found.suspect().getOnset()) - Timestamps.toNanos(before.getOnset())
+                        <= CauseThresholds.TRIGGER_NANOS;
+    }
+
+    /** Better proof needs no second analysis while the first message still waits in its group. */
+    private static boolean improvesUnsent(CauseSuspect found, AlertRecord lead) {
+        return lead.getNotificationsList().stream()
+                        .allMatch(message -> message.getReceiver().equals("log") || !message.hasDoneAt())
+                && Mechanism.of(found)
+                        .flatMap(now -> Mechanism.of(lead.getCause()).map(then -> !then.proof.isAtLeast(now.proof)))
+                        .orElse(false);
+    }
+
+    private static boolean isInterruption(CauseSuspect suspect) {
+        return Mechanism.of(suspect)
+                .filter(each -> each.proof == Proof.STATE || each == Mechanism.RESTARTED)
+                .isPresent();
+    }
+
+    /** Replicas recover one by one, containers are left over, and a release drops out of the sample. None of that is worth an update. */
+    private static boolean hasFaded(CauseSuspect found, CauseSuspect before) {
+        Optional<Mechanism> now = Mechanism.of(found);
+        boolean fewerReplicas = now.isPresent()
+                && now.equals(Mechanism.of(before))
+                && before.getNodesCount() > found.getNodesCount()
+                && before.getNodesList().containsAll(found.getNodesList());
+        boolean leftOver = now.flatMap(
+                        each -> Mechanism.of(before).filter(then -> WorkloadAlerts.isLeftOver(each, then)))
+                .isPresent();
+        boolean releaseGone = before.getKind().equals(Cause.VERSION)
+                && List.of(Cause.SERVICE, Cause.INSTANCE).contains(found.getKind())
+                && before.getOperation().equals(found.getOperation());
+        return fewerReplicas || leftOver || releaseGone;
+    }
+
+    private static boolean namesHolder(CauseSuspect suspect) {
+        return suspect.getEvidenceList().stream()
+                .anyMatch(each -> each.getSignal().equals(Cause.HOLDER_SIGNAL));
+    }
+
+    /** While the nodes that hold the deeper spans do not answer, the same failures seem to begin at one of their victims. */
+    private static boolean isVictim(CauseSuspect found, CauseSuspect before) {
+        return found.getKind().equals(Cause.SERVICE)
+                && found.getAttributesCount() == 0
+                && found.getSymptom().equals("errors")
+                && before.getSymptom().equals("errors")
+                && before.getAffectedServicesList().contains(found.getService())
+                && Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset())
+                        <= CauseThresholds.SLACK_NANOS;
+    }
+}

@@ -1,0 +1,60 @@
+package io.gossamer.diagnosis.group;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.explain.Locus;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.CauseSuspect;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.ServiceId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class UpdatesTest {
+    private static CauseSuspect.Builder suspect(String program, String mechanism) {
+        return CauseSuspect.newBuilder()
+                .setKind(Cause.PROGRAM)
+                .setIdentity(program + " on h1")
+                .setSubject(program + " on h1")
+                .setConfidence(Cause.HIGH)
+                .setMechanism(mechanism);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "crashed,   db,   unresolved, 10, false",
+        "crashed,   app,  unresolved, 10, false",
+        "crowded,   db,   error,      10, false",
+        "crowded,   app,  error,      90, false",
+        "no_answer, db,   error,      10, false",
+        "no_answer, db,   error,      90, true",
+        "no_answer, db,   limit,      10, true",
+        "error,     db,   stopped,    10, true",
+        "no_answer, disk, error,      10, true"
+    })
+    void anUpdateTellsMore(String before, String program, String mechanism, int seconds, boolean replaces) {
+        CauseSuspect.Builder sent = suspect("db", before);
+        sent.addChainBuilder().setFrom("db on h1").setTo("app on h1");
+        Cause found = new Cause(
+                suspect(program, mechanism).build(),
+                ServiceId.of("shop"),
+                Map.of(),
+                true,
+                true,
+                1,
+                Set.of(),
+                false,
+                new Locus(Entity.instance("h1", program), Locus.Nature.EXPLAINED, List.of()));
+        Explanation explanation = new Explanation(List.of(found), Map.of());
+        Findings findings =
+                Findings.NONE.next(Set.of(), explanation, 0).next(Set.of(), explanation, seconds * 1_000_000_000L);
+
+        assertThat(Updates.choose(found, AlertRecord.newBuilder().setCause(sent).build(), findings))
+                .isEqualTo(replaces ? found.suspect() : sent.build());
+    }
+}

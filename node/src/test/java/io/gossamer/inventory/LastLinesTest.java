@@ -1,0 +1,49 @@
+package io.gossamer.inventory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
+import org.junit.jupiter.api.Test;
+
+class LastLinesTest {
+    private final LastLines lines = new LastLines();
+
+    private String log(long second, String text) {
+        lines.add(
+                "worker",
+                new LogEntry(
+                        Origin.of("worker"),
+                        LogRecord.newBuilder()
+                                .setTimeUnixNano(second * 1_000_000_000)
+                                .setBody(AnyValue.newBuilder().setStringValue(text))
+                                .build()));
+        return LastLines.endingWithError(lines.of("worker"));
+    }
+
+    @Test
+    void anErrorOfAnEarlierOutageIsNotTheReasonForAnEnd() {
+        log(100, "cannot connect to Redis");
+        assertThat(log(105, "giving up")).isEqualTo("; before its last line: \"cannot connect to Redis\"");
+        assertThat(log(400, "giving up")).isEqualTo("; last line: \"giving up\"");
+    }
+
+    @Test
+    void aTracebackIsItsOwnReason() {
+        log(100, "cannot connect to Redis");
+        assertThat(log(110, "Traceback (most recent call last):\n  File \"w.py\", line 1\nKeyError: 'id'"))
+                .isEqualTo("; last line: \"KeyError: 'id'\"");
+    }
+
+    @Test
+    void aLongLineLosesItsHeaderAndKeepsItsReason() {
+        assertThat(log(
+                        1,
+                        "77:C 01 Jan 2027 10:00:00.123 # Failed opening the temp RDB file temp-77.rdb (in server root dir "
+                                + "/data".repeat(30) + ") for saving: Permission denied"))
+                .startsWith("; last line: \"Failed opening the temp RDB")
+                .endsWith("Permission denied\"");
+    }
+}
