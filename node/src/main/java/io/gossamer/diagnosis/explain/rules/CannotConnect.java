@@ -46,6 +46,15 @@ final class CannotConnect implements EntityRule {
                 && !ErrorMeaning.isAny(fault.proof().quotation(), ErrorMeaning.DISCONNECTED);
     }
 
+    /** A proxy such as nginx looks a name up once, and a new container may have another address. */
+    private static Optional<Fault> stale(Entity caller, Entity server, Entity endpoint, Scene scene) {
+        return scene.all(server, Kind.MOVED)
+                .filter(moved -> caller.is(Entity.Kind.INSTANCE)
+                        && moved.pointsAt().map(Entity::label).equals(Optional.of(endpoint.label())))
+                .findFirst()
+                .map(moved -> Fault.of(server, Mechanism.MISDIRECTED, moved).blaming(caller));
+    }
+
     /** A workload's name leads to it whatever the port is. */
     private static boolean isWrongPort(Entity endpoint, Entity server, Scene scene) {
         List<Integer> ports = scene.topology.listenedOn(server).stream()
@@ -74,7 +83,7 @@ final class CannotConnect implements EntityRule {
                         && (endpoint.is(Entity.Kind.PRODUCT)
                                 || Topology.accepts(closed.pointsAt().orElseThrow(), endpoint)))
                 .findFirst()
-                .map(closed -> Fault.of(server, Mechanism.CLOSED, closed))
+                .map(closed -> stale(caller, server, endpoint, scene).orElse(Fault.of(server, Mechanism.CLOSED, closed)))
                 .or(() -> scene.all(server, Kind.STARTED)
                         .filter(start ->
                                 start.onsetMillis() >= pointer.seen().onsetMillis() - CauseThresholds.QUIET_MILLIS)
@@ -83,10 +92,6 @@ final class CannotConnect implements EntityRule {
                 .or(() -> Optional.of(pointer)
                         .filter(call -> isWrongPort(endpoint, server, scene))
                         .map(call -> call.fault(Mechanism.MISDIRECTED).blaming(caller)))
-                // A pod that is being replaced refuses connections for a moment.
-                .or(() -> scene.trigger(server)
-                        .filter(change -> pointer.seen().is(Kind.REFUSED) && WorkloadName.hasNamespace(server.name()))
-                        .map(change -> Fault.of(server, Mechanism.CHANGED, change)))
                 // A name that only seems to be this healthy server's may be a wrong one.
                 .orElseGet(() -> scene.topology.aliased(endpoint).isEmpty()
                         ? pointer.fault(endpoint.port() == 0 ? Mechanism.ERROR : Mechanism.BLOCKED)

@@ -2,7 +2,7 @@ package io.gossamer.diagnosis.explain.rules;
 
 import java.util.List;
 
-/** All rules. Reviews apply in this order. */
+/** All rules. Their order matters only between explanations that are equal by every {@link Criterion}. */
 public final class CauseRules {
     public static final List<Rule> ALL = List.of(
             new Outage(),
@@ -17,19 +17,18 @@ public final class CauseRules {
             new FailsTogether(),
             new DependsOn(),
             new Changed(),
+            new PlatformState(),
             new BadLink(),
             new MoreRequests(),
             new NoisyNeighbour(),
             new NameServer(),
-            new StaleAddress(),
             new WarningPerFailure(),
             new ChangedCaller(),
             new ChangedCallee(),
-            new UnnamedCallee(),
             new EndedAlongside(),
+            new UnnamedCallee(),
             new BackgroundWait(),
             new NotSampled(),
-            new PlatformState(),
             new FitsSymptom(),
             new SharedServer(),
             new TracedRequests());

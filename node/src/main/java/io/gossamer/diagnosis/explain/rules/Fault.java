@@ -56,6 +56,10 @@ public record Fault(
         return with(new Support(support.proof(), support.assumptions(), join(support.doubts(), List.of(reason))));
     }
 
+    Fault refuted() {
+        return with(new Support(Proof.SYMPTOM, List.of(culprit.label() + " has to do with this symptom"), support.doubts()));
+    }
+
     Fault blaming(Entity other) {
         return new Fault(other, mechanism, proof, support, path, steps);
     }

@@ -6,14 +6,14 @@ import io.gossamer.topology.Observation.Kind;
 import java.util.Optional;
 
 /** Doubts a fault that would cause another kind of symptom. */
-final class FitsSymptom implements Review {
+final class FitsSymptom implements Doubt {
     @Override
     public String statement() {
         return "Errors explain slowness only if a caller waits for their author, and a change alone explains only failures.";
     }
 
     @Override
-    public Optional<Fault> review(Fault fault, Scene scene) {
+    public Optional<String> doubt(Fault fault, Scene scene) {
 
         Complaint complaint = scene.complaint;
         if (fault.is(Mechanism.CHANGED)) {
@@ -25,13 +25,13 @@ final class FitsSymptom implements Review {
                     complaint.kind().equals("absence") && fault.path().size() == 1;
             return silenced || (complaint.kind().equals("errors") && lasting)
                     ? Optional.empty()
-                    : Optional.of(fault.doubted("a change alone explains only requests that keep failing"));
+                    : Optional.of("a change alone explains only requests that keep failing");
         }
         return complaint.kind().equals("latency")
                         && fault.is(Mechanism.ERROR, Mechanism.CROWDED)
                         && fault.trail().stream().noneMatch(each -> each.is(Kind.WAITS))
-                ? Optional.of(fault.doubted(
-                        "nothing is seen to wait for " + fault.culprit().label()))
+                ? Optional.of(
+                        "nothing is seen to wait for " + fault.culprit().label())
                 : Optional.empty();
     }
 }

@@ -5,14 +5,14 @@ import io.gossamer.topology.Observation.Kind;
 import java.util.Optional;
 
 /** A host takes its quick samples only once it is asked, so the next analysis will know more. */
-final class NotSampled implements Review {
+final class NotSampled implements Doubt {
     @Override
     public String statement() {
         return "A server may itself be waiting, or may have stopped, until its sockets show otherwise.";
     }
 
     @Override
-    public Optional<Fault> review(Fault fault, Scene scene) {
+    public Optional<String> doubt(Fault fault, Scene scene) {
 
         boolean needsSockets = fault.mechanism().isWaiting()
                 || (fault.is(Mechanism.BLOCKED, Mechanism.ERROR)
@@ -21,7 +21,7 @@ final class NotSampled implements Review {
                         && fault.convinces()
                         && fault.culprit().is(Entity.Kind.INSTANCE)
                         && !scene.isSampled(fault.culprit())
-                ? Optional.of(fault.doubted(doubt(fault.culprit())))
+                ? Optional.of(doubt(fault.culprit()))
                 : Optional.empty();
     }
 

@@ -47,7 +47,8 @@ final class PlatformState implements EntityRule, Review {
                 .map(stated -> fault.causedBy(stated.with(Support.of(Collections.max(List.of(
                                 stated.support().proof(), fault.support().proof()))))
                         .assuming(fault.support().assumptions())))
-                .or(() -> deployed(fault, scene));
+                .or(() -> deployed(fault, scene))
+                .or(() -> refusesDuringDeploy(fault, scene));
     }
 
     /** A deploy restarts a workload, and may move it to another node. That says no more than the deploy itself. */
@@ -63,6 +64,15 @@ final class PlatformState implements EntityRule, Review {
                         scene.trigger(successor).map(change -> Fault.of(successor, Mechanism.CHANGED, change)).stream())
                 .findFirst()
                 .map(changed -> fault.causedBy(changed.assuming(fault.support().assumptions())));
+    }
+
+    /** A pod that is being replaced refuses connections for a moment, which is no blocked path. */
+    private static Optional<Fault> refusesDuringDeploy(Fault fault, Scene scene) {
+        return scene.trigger(fault.culprit())
+                .filter(change -> fault.is(Mechanism.BLOCKED)
+                        && fault.proof().is(Kind.REFUSED)
+                        && scene.topology.isContainer(fault.culprit()))
+                .map(change -> fault.causedBy(Fault.of(fault.culprit(), Mechanism.CHANGED, change)));
     }
 
     /** The most telling first. */

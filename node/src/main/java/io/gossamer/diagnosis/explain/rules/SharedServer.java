@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Where a site's access log names no upstream, any application behind its server may be its own, or that of another site. */
-final class SharedServer implements Review {
+final class SharedServer implements Doubt {
     /** Sockets are sampled every 10 s, and logs and counts lag a little. */
     private static final long APART_MILLIS_MAX = 20_000;
 
@@ -15,7 +15,12 @@ final class SharedServer implements Review {
     }
 
     @Override
-    public Optional<Fault> review(Fault fault, Scene scene) {
+    public boolean refutes() {
+        return true;
+    }
+
+    @Override
+    public Optional<String> doubt(Fault fault, Scene scene) {
         Entity server = fault.path().get(0);
         boolean ambiguous = fault.path().size() > 1
                 && !scene.site.otherSites(server).isEmpty()
@@ -32,9 +37,7 @@ final class SharedServer implements Review {
                         && -laterMillis
                                 > APART_MILLIS_MAX + scene.inquiry.onsetMillis() - scene.inquiry.earliestMillis());
         return ambiguous && apart && !fault.mechanism().isWaiting()
-                ? Optional.of(fault.with(Support.of(Proof.SYMPTOM))
-                        .assuming(List.of(fault.culprit().label() + " serves this site"))
-                        .doubted("it did not begin with this site's failures"))
-                : Optional.empty();
+                ? Optional.of("it did not begin with this site's failures")
+: Optional.empty();
     }
 }

@@ -12,14 +12,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Brings in the places to which spans charge the bad requests. Such a place gives way only if the spans know no reason, and a fault lies behind it. */
-public final class TracedRequests implements Review {
+public final class TracedRequests implements Doubt {
     @Override
     public String statement() {
         return "The trouble lies where traces show the bad requests to begin, or where counts show the work to stop.";
     }
 
     @Override
-    public Optional<Fault> review(Fault fault, Scene scene) {
+    public Optional<String> doubt(Fault fault, Scene scene) {
 
         Topology topology = scene.topology;
         boolean confirmed = scene.charged.stream()
@@ -35,7 +35,7 @@ public final class TracedRequests implements Review {
                         || fault.mechanism().isHard()
                         || fault.path().stream().noneMatch(topology::isTraced)
                 ? Optional.empty()
-                : Optional.of(fault.doubted("the traces do not lead there"));
+                : Optional.of("the traces do not lead there");
     }
 
     /** The charged places that the best other fault does not explain, as faults of their own. */

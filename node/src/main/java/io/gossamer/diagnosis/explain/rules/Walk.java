@@ -93,21 +93,34 @@ public final class Walk {
                 .orElse(shown));
     }
 
+    /** The best that any review makes of a fault, with the doubts that remain about that. */
     private Fault review(Fault found) {
-        Fault fault = found;
+        Fault blamed = rules.stream()
+                .flatMap(rule -> rule instanceof Review review
+                        ? review.review(found, scene).map(after -> after.followedBy(step(rule, found, after))).stream()
+                        : Stream.empty())
+                .min(Criterion.BEST_FIRST)
+                .orElse(found);
+        Fault fault = blamed;
         for (Rule rule : rules) {
-            Fault before = fault;
-            if (rule instanceof Review review) {
-                fault = review.review(before, scene)
-                        .map(after -> after.followedBy(new Fault.Step(
-                                rule,
-                                before.culprit(),
-                                after.culprit(),
-                                Optional.of(after.proof()).filter(proof -> !proof.equals(before.proof())))))
+            if (rule instanceof Doubt doubt) {
+                Fault before = fault;
+                fault = doubt.doubt(blamed, scene)
+                        .map(reason -> (doubt.refutes() ? before.refuted() : before)
+                                .doubted(reason)
+                                .followedBy(step(rule, blamed, blamed)))
                         .orElse(before);
             }
         }
         return fault;
+    }
+
+    private static Fault.Step step(Rule rule, Fault before, Fault after) {
+        return new Fault.Step(
+                rule,
+                before.culprit(),
+                after.culprit(),
+                Optional.of(after.proof()).filter(proof -> !proof.equals(before.proof())));
     }
 
     /** Keeps the best way to each fault. */
