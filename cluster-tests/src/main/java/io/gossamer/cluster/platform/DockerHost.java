@@ -12,7 +12,7 @@ public record DockerHost(SystemdHost system) implements AutoCloseable {
         return boot("docker", checkout, directory, number);
     }
 
-    /** The same with Debian 13's engine instead of Debian 12's. */
+    /** The same with the engine of Debian's testing suite instead of Debian 12's. */
     public static DockerHost bootCurrent(Path checkout, Path directory, int number) throws IOException {
         return boot("docker-current", checkout, directory, number);
     }

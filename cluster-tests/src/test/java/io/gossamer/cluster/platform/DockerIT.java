@@ -46,12 +46,14 @@ class DockerIT {
               local: {<<: *writer, logging: {driver: local}}
               journald: {<<: *writer, logging: {driver: journald}}
               tty: {<<: *writer, tty: true}
-              db: {<<: *base, command: httpd -f -p 5000, ports: ["5001:5000"], mem_limit: 64m, environment: {KEY: hunter2}}
+              db: {<<: *base, command: httpd -f -p 5000, networks: [routed], ports: ["5001:5000"], mem_limit: 64m, environment: {KEY: hunter2}}
               feed: *base
               mail: {<<: *base, restart: "no"}
               web: {<<: *base, command: httpd -f -p 80, environment: {RELEASE: "${RELEASE:-1}"}}
               cart: {<<: *base, mem_limit: 32m, command: "sh -c 'until [ -e /hog ]; do sleep 1; done; echo loading; exec dd if=/dev/zero of=/dev/null bs=99M'"}
               api: {<<: *base, healthcheck: {test: "! cat /sick # hunter2", interval: 2s, retries: 1}}
+            networks:
+              routed: {enable_ipv6: true, driver_opts: {com.docker.network.bridge.gateway_mode_ipv6: routed}}
             """;
 
     private SystemdHost host;
@@ -64,6 +66,7 @@ class DockerIT {
             host = docker.system();
             docker.composeUp("shop", PROJECT);
             try {
+                checkTheEngine();
                 install();
                 restartAndRedeploy();
                 truncateALog();
@@ -80,6 +83,14 @@ class DockerIT {
 
     private static String api(String path) {
         return "curl -sk -m 20 --oauth2-bearer $(cat /root/token) 'https://localhost:7405/api/v1/" + path + "'";
+    }
+
+    /** The port of db has no number on the host for IPv6, which only a current engine can say. */
+    private void checkTheEngine() throws IOException {
+        assertThat(Integer.parseInt(host.sh("docker version -f '{{.Server.Version}}' | cut -d. -f1")))
+                .isGreaterThanOrEqualTo(28);
+        assertThat(host.sh("docker inspect -f '{{json .NetworkSettings.Ports}}' shop-db-1"))
+                .contains("\"HostPort\":\"\"", "\"HostPort\":\"5001\"");
     }
 
     private void install() throws IOException {
@@ -197,7 +208,13 @@ class DockerIT {
 
     private void stopTheHelper() throws IOException {
         assertThat(host.pages("firing")).noneMatch(page -> page.text("rule").equals("host_blind"));
-        host.sh("systemctl stop gossamer-docker; touch -d '1 minute ago' /var/lib/gossamer-docker/containers.json");
+        host.sh("""
+                # The longer wait was for the restarts, which must not warn.
+                sed -i -E 's/(sustain_seconds: )25/\\12/' /etc/gossamer/gossamer.yaml
+                systemctl reload gossamer
+                systemctl stop gossamer-docker
+                touch -d '1 minute ago' /var/lib/gossamer-docker/containers.json
+                """);
         host.awaitPages(WAIT_SECONDS, List.of("host_blind: web-1 is not fully watched.*the helper last reported.*"));
     }
 }
