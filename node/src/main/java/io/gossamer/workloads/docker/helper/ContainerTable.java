@@ -18,7 +18,7 @@ final class ContainerTable {
     private static final List<String> STOP_SIGNALS = List.of("2", "3", "15", "28", "37");
 
     /** Of a clean stop, SIGKILL and SIGTERM. */
-    private static final List<Long> STOP_CODES = List.of(0L, 137L, 143L);
+    static final List<Long> STOP_CODES = List.of(0L, 137L, 143L);
 
     /** The engine takes the times of an exit and of its event separately. */
     private static final long SAME_EXIT_MILLIS = 2_000;
@@ -233,6 +233,11 @@ final class ContainerTable {
         changed |= !known.text("problem").equals(problem) || known.isTrue("engineStopped") != planned;
         root.addProperty("problem", problem);
         root.addProperty("engineStopped", planned);
+    }
+
+    void setPodman(boolean podman) {
+        changed |= new Fields(root).isTrue("podman") != podman;
+        root.addProperty("podman", podman);
     }
 
     /** The engine closes its socket before it stops the containers. Those without a restart policy will not come back with it. */

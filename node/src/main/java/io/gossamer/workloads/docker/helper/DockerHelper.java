@@ -32,9 +32,9 @@ public final class DockerHelper {
             + "Pass the state and logs of Docker's containers on to the daemon.\n"
             + "The defaults are " + HelperFiles.DEFAULT_DIRECTORY + " and " + HelperFiles.DEFAULT_SOCKET + ".";
 
-    /** Without a filter, each health check would bring three events. */
+    /** Without a filter, each health check would bring three events. Podman 4.3 selects {@code die} only as {@code died}. */
     private static final String EVENTS = """
-            {"type":["container","network"],"event":["connect","disconnect","create","start","kill","oom","die","stop","restart","destroy","remove","pause","unpause","rename","update","health_status"]}""";
+            {"type":["container","network"],"event":["connect","disconnect","create","start","kill","oom","die","died","stop","restart","destroy","remove","pause","unpause","rename","update","health_status"]}""";
 
     /** Some changes, such as a start that fails, have no event. */
     private static final long LIST_NANOS = 30_000_000_000L;
@@ -108,11 +108,11 @@ public final class DockerHelper {
 
     /** Ends only with an exception. The engine repeats the recent events that were missed. */
     private void follow() throws IOException, InterruptedException {
-
         String since = table.eventCursor().isEmpty() ? "" : "&since=" + table.eventCursor();
         try (InputStream stream = engine.open("/events?filters=" + URLEncoder.encode(EVENTS, UTF_8) + since)) {
             AtomicBoolean ended = new AtomicBoolean();
             thread("events", () -> readEvents(stream, ended)).start();
+            table.setPodman(engine.isPodman());
             list(true);
             problem = "";
             table.setProblem(problem, false);

@@ -34,7 +34,9 @@ final class Engine {
     /** Whether systemd has stopped the engine, as opposed to finding it failed. */
     private volatile boolean inactive;
 
-    private volatile boolean podman;
+    /** Empty for Docker. */
+    private volatile String podmanVersion = "";
+
     private long runningNanos = System.nanoTime() - RECHECK_NANOS;
 
     Engine(Path socket) {
@@ -111,7 +113,7 @@ final class Engine {
             while (!line.isBlank()) {
                 line = readLine(in, HEADER_BYTES_MAX);
                 if (line.startsWith("Libpod-Api-Version:")) {
-                    podman = true;
+                    podmanVersion = line.substring(line.indexOf(':') + 1).strip();
                 }
             }
             return in;
@@ -154,14 +156,17 @@ final class Engine {
 
     /** Known once a request has been answered. */
     boolean isPodman() {
-        return podman;
+        return !podmanVersion.isEmpty();
     }
 
     Fields inspect(String id) throws IOException {
         Fields container = get("/containers/" + id + "/json");
-        return podman && !container.isTrue("State", "Running")
+        return isPodman() && !container.isTrue("State", "Running")
                 ? PodmanState.asDockers(
-                        container, get("/v4.0.0/libpod/containers/" + id + "/json"), System.currentTimeMillis())
+                        container,
+                        get("/v4.0.0/libpod/containers/" + id + "/json"),
+                        podmanVersion,
+                        System.currentTimeMillis())
                 : container;
     }
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The orders of events and the shapes of replies are those of Podman 5.8. */
+/** The orders of events and the shapes of replies are those of Podman 5.8. Podman 4.3 lacks {@code StoppedByUser}. */
 @NullMarked
 class PodmanTest {
     private static final long START = Instant.parse("2026-03-01T12:00:00Z").toEpochMilli();
@@ -24,14 +24,21 @@ class PodmanTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            podman stop           | die          | 137 | always     | true  | false | exited planned
-            podman restart        | restart die  | 137 | no         | false | false | exited planned
-            podman kill           | kill die     | 137 | no         | true  | false | exited
-            a crash               | die          | 3   | no         | false | false | exited
-            a crash loop          | die restart  | 3   | on-failure | false | false | restarting
-            an OOM kill           | die          | 137 | no         | false | true  | exited oom
+            5.8.6 | podman stop           | die          | 137 | always     | true  | false | exited planned
+            5.8.6 | podman restart        | restart die  | 137 | no         | false | false | exited planned
+            5.8.6 | podman kill           | kill die     | 137 | no         | true  | false | exited
+            5.8.6 | a crash               | die          | 3   | no         | false | false | exited
+            5.8.6 | a crash loop          | die restart  | 3   | on-failure | false | false | restarting
+            5.8.6 | an OOM kill           | die          | 137 | no         | false | true  | exited oom
+            5.8.6 | a SIGKILL             | die          | 137 | no         | false | false | exited
+            4.3.1 | podman stop           | die          | 137 | always     | false | false | exited planned
+            4.3.1 | podman kill           | kill die     | 137 | no         | false | false | exited
+            4.3.1 | a crash               | die          | 3   | no         | false | false | exited
+            4.3.1 | a crash loop          | die restart  | 3   | always     | false | false | restarting
+            4.3.1 | an OOM kill           | die          | 137 | no         | false | true  | exited oom
             """)
     void onlyWhatTheUserAskedForIsPlanned(
+            String version,
             String name,
             String actions,
             int code,
@@ -56,6 +63,7 @@ class PodmanTest {
                                 "{HostConfig: {RestartPolicy: {Name: '%s'}}, State: {Status: stopped, ExitCode: %d, OOMKilled: %b, FinishedAt: '%s'}}"
                                         .formatted(policy, code, oom, Instant.ofEpochMilli(START + 60_000))),
                         Fields.parse("{State: {StoppedByUser: " + byUser + "}}"),
+                        version,
                         millis));
 
         Fields known = table.get("a");
