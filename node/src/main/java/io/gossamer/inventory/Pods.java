@@ -86,8 +86,14 @@ public interface Pods {
         return Optional.empty();
     }
 
-    /** Whether the journal's copy of a Docker container's log would repeat its file. The id may be short. May read a file. */
-    default boolean hasLogFile(String container) {
+    /** A container engine of the host's root that can log to the journal. */
+    enum Engine {
+        DOCKER,
+        PODMAN
+    }
+
+    /** Whether the journal's copy of a container's log would repeat its file. The id may be short. May read a file. */
+    default boolean hasLogFile(Engine engine, String container) {
         return false;
     }
 

@@ -28,7 +28,7 @@ final class Journal implements Closeable {
     private static final long SETTLED_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final String FIELDS =
-            "CONTAINER_ID,CONTAINER_NAME,MESSAGE,MESSAGE_ID,PRIORITY,SYSLOG_IDENTIFIER,UNIT,_COMM,_PID,_STREAM_ID,_SYSTEMD_UNIT";
+            "CONTAINER_ID,CONTAINER_NAME,MESSAGE,MESSAGE_ID,PRIORITY,SYSLOG_IDENTIFIER,UNIT,_COMM,_PID,_STREAM_ID,_SYSTEMD_UNIT,_UID";
 
     /** {@code --follow} shows only the current boot, so what was missed is read without it first. */
     private enum Phase {

@@ -1,5 +1,6 @@
 package io.gossamer.workloads.docker;
 
+import com.google.gson.JsonObject;
 import io.gossamer.inventory.PublishedPort;
 import io.gossamer.text.Escape;
 import io.gossamer.topology.WorkloadName;
@@ -20,6 +21,11 @@ import java.util.stream.Stream;
 record DockerContainer(String host, String id, Fields fields) {
     /** The engine reports an OOM kill and the exit that it causes in either order. */
     private static final long OOM_EXIT_MILLIS = 3_000;
+
+    /** The engine reports an exit only after it has cleaned up, which takes many seconds on a busy host. */
+    private static final long CLEAN_UP_MILLIS_MAX = 30_000;
+
+    private static final int SIGKILL_CODE = 137;
 
     /** A container outside Compose, without a restart policy, is somebody's command until it has run for this long. */
     private static final long SERVER_MILLIS_MIN = Duration.ofMinutes(5).toMillis();
@@ -147,10 +153,26 @@ record DockerContainer(String host, String id, Fields fields) {
         };
     }
 
+    /** Takes a kill that the kernel has logged as the reason for a SIGKILL that the engine does not explain. */
+    DockerContainer withKernelKill(long millis) {
+        if (fields.number("exitCode") != SIGKILL_CODE || fields.number("oomMillis") >= millis || endedByOom()) {
+            return this;
+        }
+        JsonObject completed = fields.json().getAsJsonObject().deepCopy();
+        completed.addProperty("oomMillis", millis);
+        DockerContainer killed = new DockerContainer(host, id, new Fields(completed));
+        return killed.endedByOom() ? killed : this;
+    }
+
     private boolean endedByOom() {
-        return fields.has("oomMillis")
-                && fields.number("exitCode") != 0
-                && Math.abs(fields.number("oomMillis") - fields.number("exitMillis")) <= OOM_EXIT_MILLIS;
+        if (!fields.has("oomMillis") || fields.number("exitCode") == 0) {
+            return false;
+        }
+        long delay = fields.number("exitMillis") - fields.number("oomMillis");
+        return Math.abs(delay) <= OOM_EXIT_MILLIS
+                || (fields.number("exitCode") == SIGKILL_CODE
+                        && delay > 0
+                        && delay <= Math.min(CLEAN_UP_MILLIS_MAX, fields.number("ranMillis")));
     }
 
     private Optional<Container.Run> lastRun() {

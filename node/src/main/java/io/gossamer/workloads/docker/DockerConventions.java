@@ -13,7 +13,7 @@ import io.gossamer.workloads.model.Pod;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /** The helper keeps the log of all runs of a container in one directory, so runs are told apart by time. */
 final class DockerConventions implements Conventions {
@@ -24,14 +24,14 @@ final class DockerConventions implements Conventions {
 
     private final String prefix;
     private final boolean followed;
-    private final Predicate<String> leftOut;
+    private final BiPredicate<Pods.Engine, String> relayed;
     private final LastLines lines = new LastLines(LINES_KEPT);
 
-    /** @param leftOut whether the helper passes on no log for a short id */
-    DockerConventions(HelperFiles files, boolean followed, Predicate<String> leftOut) {
+    /** @param relayed whether the helper passes on the log for a short id */
+    DockerConventions(HelperFiles files, boolean followed, BiPredicate<Pods.Engine, String> relayed) {
         prefix = files.logs() + "/";
         this.followed = followed;
-        this.leftOut = leftOut;
+        this.relayed = relayed;
     }
 
     @Override
@@ -67,8 +67,8 @@ final class DockerConventions implements Conventions {
     }
 
     @Override
-    public boolean relaysJournal(String container) {
-        return !leftOut.test(container);
+    public boolean relaysJournal(Pods.Engine engine, String container) {
+        return relayed.test(engine, container);
     }
 
     @Override

@@ -131,6 +131,7 @@ public final class DockerModule implements NodeModule {
         watcher.ifPresent(docker -> {
             telemetry.enrichWith(new PodEnricher(docker.pods));
             telemetry.hostLogs().subscribe(docker.pods::addLogs);
+            telemetry.hostLogs().subscribe(docker.kills::add);
             telemetry.deletedLogs().subscribe(docker.pods::forgetLogs);
             registry.addProblems(docker::problems);
             registry.addProblems(() -> docker.lostLogs.problem(context.clock().wallMillis()).stream()

@@ -4,6 +4,7 @@ import com.google.gson.JsonParseException;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.inventory.Phrases;
+import io.gossamer.inventory.Pods;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.PodReport;
 import io.gossamer.proto.WorkloadReport;
@@ -49,6 +50,7 @@ final class DockerWatcher {
     final ContainerUsage usage;
     final WorkloadTracker tracker;
     final LostLogs lostLogs = new LostLogs();
+    final KernelKills kills = new KernelKills();
 
     private final String host;
     private final Clock clock;
@@ -58,6 +60,9 @@ final class DockerWatcher {
 
     private FileTime read = FileTime.fromMillis(0);
     private Fields state = Fields.NONE;
+    /** The one that the helper watches; empty until its file has been read. */
+    private volatile Optional<Pods.Engine> engine = Optional.empty();
+
     private volatile Set<String> leftOut = Set.of();
     private volatile String blindness = "";
     private volatile boolean engineStopped;
@@ -69,13 +74,20 @@ final class DockerWatcher {
         this.host = host;
         this.clock = clock;
         files = new HelperFiles(config.directory());
-        pods = new LocalPods(
-                clock,
-                new DockerConventions(
-                        files, config.logs(), id -> !id.matches("[0-9a-f]+") || leftOut.contains(id) || isRemoved()),
-                this::refresh);
+        pods = new LocalPods(clock, new DockerConventions(files, config.logs(), this::isRelayed), this::refresh);
         usage = new ContainerUsage(cgroups, clock);
         tracker = new WorkloadTracker(clock, this::describe, changes);
+    }
+
+    /** A container that the helper has not listed yet counts, because its first lines are in the journal at once. */
+    private boolean isRelayed(Pods.Engine writer, String id) {
+        if (engine.isEmpty()) {
+            refresh();
+        }
+        return writer == engine.orElse(Pods.Engine.DOCKER)
+                && id.matches("[0-9a-f]+")
+                && !leftOut.contains(id)
+                && !isRemoved();
     }
 
     private PodReport describe(Pod pod) {
@@ -95,12 +107,14 @@ final class DockerWatcher {
         boolean stopped = false;
         try {
             FileTime written = Files.getLastModifiedTime(files.state());
-            if (pods.takeRenamed() || !written.equals(read)) {
+            boolean killed = kills.takeChanged();
+            if (pods.takeRenamed() || killed || !written.equals(read)) {
                 Fields before = state;
                 state = Fields.parse(Files.readString(files.state()));
                 if (state.number("version") != HelperFiles.VERSION) {
                     throw new IOException("it has an unknown version");
                 }
+                engine = Optional.of(state.isTrue("podman") ? Pods.Engine.PODMAN : Pods.Engine.DOCKER);
                 // Until the helper has reached the engine, it may know no container.
                 if (state.text("problem").isEmpty()
                         || !state.names("containers").isEmpty()) {
@@ -129,6 +143,7 @@ final class DockerWatcher {
         List<DockerContainer> listed = state.names("containers").stream()
                 .map(id -> new DockerContainer(host, id, state.at("containers", id)))
                 .filter(each -> each.fields().has("name"))
+                .map(each -> kills.millisOf(each.id()).map(each::withKernelKill).orElse(each))
                 .toList();
         leftOut = listed.stream()
                 .filter(each -> each.fields().isTrue("orchestrated")

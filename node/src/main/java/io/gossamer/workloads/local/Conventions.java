@@ -27,7 +27,7 @@ public interface Conventions {
     Optional<LogFile> logFile(String path);
 
     /** See {@link Pods#hasLogFile}. */
-    default boolean relaysJournal(String container) {
+    default boolean relaysJournal(Pods.Engine engine, String container) {
         return false;
     }
 

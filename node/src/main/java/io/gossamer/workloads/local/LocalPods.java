@@ -334,8 +334,8 @@ public final class LocalPods implements Pods {
     }
 
     @Override
-    public boolean hasLogFile(String container) {
-        return conventions.relaysJournal(container);
+    public boolean hasLogFile(Engine engine, String container) {
+        return conventions.relaysJournal(engine, container);
     }
 
     @Override

@@ -63,6 +63,22 @@ class LogFormatsTest {
         return entries.stream().map(entry -> entry.getBody().getStringValue()).toList();
     }
 
+    /** The reason for a container's exit is taken from it. */
+    @Test
+    void theKernelsLineAboutAnOomKillStaysWhole() {
+        String line =
+                "oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),task_memcg=/docker/5aa9,task=dd,pid=719,uid=0";
+        JournalEntries journal = journal();
+        journal.add("{\"SYSLOG_IDENTIFIER\":\"kernel\",\"PRIORITY\":\"6\",\"MESSAGE\":\"" + line + "\"}", 0);
+
+        assertThat(journal.take(true, true, 0)).singleElement().satisfies(entry -> {
+            assertThat(entry.service()).isEqualTo("kernel");
+            assertThat(entry.log().getBody().getStringValue()).isEqualTo(line);
+            assertThat(entry.log().getAttributesList())
+                    .noneMatch(each -> each.getKey().equals("process.pid"));
+        });
+    }
+
     @Test
     void timesAndLevelsAreReadFromCommonFormats() {
         assertThat(split(String.join("", SAMPLES.subList(0, 3)) + "GET /error 200 no error\n", ""))

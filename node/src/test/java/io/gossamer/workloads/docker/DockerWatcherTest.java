@@ -6,11 +6,17 @@ import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.host.resources.BlindSources;
+import io.gossamer.inventory.Pods;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.WorkloadReport;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.text.CredentialMasker;
 import io.gossamer.time.ManualClock;
 import io.gossamer.workloads.docker.helper.HelperFiles;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -69,6 +75,57 @@ class DockerWatcherTest {
                     .forEach(each -> alerts.add(each.getSummary()));
         }
         return alerts;
+    }
+
+    /** On a busy host, Docker 28 reported the exit six seconds after the kill. A kill in an earlier run, or long before, is not the reason. */
+    @ParameterizedTest
+    @CsvSource({
+        "kernel, /system.slice/docker-ID.scope, 137, OOMKilled at its 64 MiB limit",
+        "kernel, /machine.slice/libpod-ID.scope/container, 137, OOMKilled at its 64 MiB limit",
+        "kernel, /docker/ID, 137, OOMKilled at its 64 MiB limit",
+        "kernel, /docker/ID, 1, exit code 1",
+        "kernel, /system.slice/cron.service, 137, exit code 137",
+        "shop, /docker/ID, 137, exit code 137"
+    })
+    void theKernelNamesAKillThatTheEngineMissed(String writer, String group, int code, String reason) throws Exception {
+        String id = "5aa9cb3d986bf976bcb8112a77b1a980b95f50caf7fd970b912f050d17c7bfed";
+        String line =
+                "oom-kill:constraint=CONSTRAINT_MEMCG,nodemask=(null),mems_allowed=0,oom_memcg=%1$s,task_memcg=%1$s,task=dd,pid=719,uid=0"
+                        .formatted(group.replace("ID", id));
+        watcher.kills.add(List.of(new LogEntry(
+                Origin.of(writer),
+                LogRecord.newBuilder()
+                        .setTimeUnixNano(1_000_000 * clock.wallMillis())
+                        .setBody(AnyValue.newBuilder().setStringValue(CredentialMasker.mask(line)))
+                        .build())));
+        String web = container("web", "status: exited, exitMillis: NOW, exitCode: " + code);
+
+        assertThat(alertsWithin(50, web.replaceFirst("^\\w+", "'" + id + "'")))
+                .containsExactly("shop/web on h1 has exited: " + reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "6, 60, 137, OOMKilled at its 64 MiB limit",
+        "6, 60, 1, exit code 1",
+        "6, 4, 137, exit code 137",
+        "50, 60, 137, exit code 137"
+    })
+    void anExitThatIsReportedLateKeepsItsReason(int delay, int ran, int code, String reason) throws Exception {
+        String fields = "status: exited, exitMillis: NOW, exitCode: %d, ranMillis: %d, oomMillis: %d"
+                .formatted(code, 1_000 * ran, clock.wallMillis() - 1_000L * delay);
+
+        assertThat(alertsWithin(50, container("web", fields))).contains("shop/web on h1 has exited: " + reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, DOCKER", "true, PODMAN"})
+    void onlyTheLogsOfTheHelpersEngineAreKnownToHaveFiles(boolean podman, Pods.Engine watched) throws Exception {
+        Files.writeString(file, "{version: 1, podman: " + podman + ", containers: {}}");
+
+        assertThat(Pods.Engine.values())
+                .filteredOn(engine -> watcher.pods.hasLogFile(engine, "338afc632768"))
+                .containsExactly(watched);
     }
 
     @ParameterizedTest
