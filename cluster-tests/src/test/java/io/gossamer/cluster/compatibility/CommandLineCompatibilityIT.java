@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,13 +21,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Released commands, flags and configuration keys still exist. */
 @Tag("extended")
 class CommandLineCompatibilityIT {
+    private static Set<String> current;
+
+    @BeforeAll
+    static void readCurrentCommands() throws IOException {
+        current = commandsAndFlags(ClusterTest.launcher());
+    }
+
     @ParameterizedTest
     @EnumSource
     void releasedCommandsKeepTheirFlags(PreviousRelease release) throws IOException {
         Set<String> released = commandsAndFlags(release.launcher());
         assertThat(released).contains("gossamer_alerts_silence --for", "gossamer matrix");
 
-        released.removeAll(commandsAndFlags(ClusterTest.launcher()));
+        released.removeAll(current);
 
         assertThat(released).as("removed since the release").isEmpty();
     }

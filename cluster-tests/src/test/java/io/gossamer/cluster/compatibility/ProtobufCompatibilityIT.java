@@ -10,6 +10,7 @@ import io.gossamer.cluster.PreviousRelease;
 import java.net.URLClassLoader;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -17,13 +18,20 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Every released message, field, enum value and RPC keeps its name, number and type, so binary and JSON clients keep working. */
 @Tag("extended")
 class ProtobufCompatibilityIT {
+    private static Set<String> current;
+
+    @BeforeAll
+    static void readCurrentDefinitions() throws Exception {
+        current = definitions(Jars.current());
+    }
+
     @ParameterizedTest
     @EnumSource
     void releasedDefinitionsAreUnchanged(PreviousRelease release) throws Exception {
         Set<String> released = definitions(Jars.released(release));
         assertThat(released).hasSizeGreaterThan(1_000);
 
-        released.removeAll(definitions(Jars.current()));
+        released.removeAll(current);
 
         assertThat(released).as("removed or changed since the release").isEmpty();
     }

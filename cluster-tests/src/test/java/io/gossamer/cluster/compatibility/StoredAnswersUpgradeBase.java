@@ -32,10 +32,12 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
 
     private final Instant minute = Instant.now().truncatedTo(ChronoUnit.MINUTES).minusSeconds(180);
     private final boolean releaseHasLogQl;
+    private final ReleasedCli releasedCli;
 
     StoredAnswersUpgradeBase(PreviousRelease release) {
         super(release);
         releaseHasLogQl = release.compareTo(PreviousRelease.V0_5) >= 0;
+        releasedCli = new ReleasedCli(release);
     }
 
     /** Leaves the first node on the release, and the others upgraded. */
@@ -58,14 +60,14 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
         Map<String, String> stored = new LinkedHashMap<>();
         for (String query :
                 List.of("services -o csv", "metrics orders -o csv", "metrics wait -o csv", "logs d-77 -o csv")) {
-            stored.put(query + range, oldCli(n1, query + range));
+            stored.put(query + range, releasedCli.ok(n1, query + range));
         }
         for (DaemonProcess node : nodes) {
             String query = "host " + node.name() + " -o csv --step 10s --since " + started + " --until " + sampled;
-            stored.put(query, oldCli(n1, query));
+            stored.put(query, releasedCli.ok(n1, query));
         }
         for (String query : List.of("incidents -o csv", "config show", "config history -o csv")) {
-            stored.put(query, oldCli(n1, query));
+            stored.put(query, releasedCli.ok(n1, query));
         }
         assertThat(stored.values()).allMatch(answer -> answer.lines().count() > 1, "has rows");
         assertThat(oldCli(n1, "services -o json" + range)).contains("summarized", "" + 3 * SPANS_PER_NODE);
@@ -89,9 +91,10 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
     }
 
     /** Restarts may add incidents, so answers may have more lines than before. */
-    private void assertReadsTheSame(DaemonProcess asked, Map<String, String> stored) throws IOException {
+    private void assertReadsTheSame(DaemonProcess asked, Map<String, String> stored)
+            throws ReflectiveOperationException {
         for (Map.Entry<String, String> before : stored.entrySet()) {
-            assertThat(rows(before.getKey(), oldCli(asked, before.getKey())))
+            assertThat(rows(before.getKey(), releasedCli.ok(asked, before.getKey())))
                     .as("%s at %s", before.getKey(), asked.name())
                     .containsAll(rows(before.getKey(), before.getValue()));
         }
