@@ -112,10 +112,6 @@ class PackagesIT {
                         .split("[=\\s]"))
                 .contains(exitCode);
 
-        try (Pair pair = new Pair("gossamer")) {
-            pair.takeTraceAndSendAlert();
-        }
-
         assertThat(asRoot("HOME=/root gossamer init --service --bind 127.0.0.1"))
                 .contains("systemctl enable --now gossamer", "sudo gossamer init --service");
         assertThat(asRoot("stat -c '%U %a' /etc/gossamer/gossamer.yaml").strip())
@@ -124,6 +120,19 @@ class PackagesIT {
                 "setpriv --reuid gossamer --regid gossamer --clear-groups gossamer config check /etc/gossamer/gossamer.yaml");
 
         asRoot("dpkg --no-triggers --purge gossamer && test ! -e /usr/lib/gossamer && test ! -e /etc/gossamer");
+    }
+
+    /** {@code QuickStartIT} does the same with the same runtime from the tarball, and {@code SystemdIT} gets pages from this package. */
+    @Test
+    @Tag("soak")
+    void aMeshOfTheDebianPackageTakesATraceAndSendsAnAlert() throws Exception {
+        needPackages();
+        Needs.that(Files.exists(Path.of("/etc/debian_version")), "this is a Debian system");
+        installDeb();
+
+        try (Pair pair = new Pair("gossamer")) {
+            pair.takeTraceAndSendAlert();
+        }
     }
 
     @Test
