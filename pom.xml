@@ -95,8 +95,11 @@
     <!-- Parallel JVMs for unit tests, and for integration tests, which mostly wait (at most six: see FreePorts). -->
     <test.jvms>2</test.jvms>
     <it.jvms>4</it.jvms>
-    <!-- Daemons of parallel tests end too soon to repay the optimising compiler. The other tiers keep the launcher's options. -->
-    <it.daemon.jvm>-XX:TieredStopAtLevel=1</it.daemon.jvm>
+    <!--
+      Daemons of parallel tests end too soon to repay the optimising compiler, and verifying classes is a quarter of a start without a
+      class archive. The other tiers keep the launcher's options.
+    -->
+    <it.daemon.jvm>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</it.daemon.jvm>
     <!-- The unit tests to leave out, as a JUnit tag expression. -->
     <unit.skip>soak | ((slow | daemons) &amp; !smoke)</unit.skip>
     <!-- The integration tests to run, as JUnit tag expressions. The profiles below select other tiers. -->
@@ -105,8 +108,13 @@
     <!-- A busy machine can stall real daemons, which they rightly report. Only tagged tests are rerun. -->
     <it.reruns>1</it.reruns>
     <failsafe.failOnFlakeCount>5</failsafe.failOnFlakeCount>
-    <!-- The JVM that runs the tests. It may hold the architecture checks' classes and a whole recording at once. -->
-    <test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xmx1g -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.leakDetection.level=paranoid</test.jvm>
+    <!-- The optimising compiler repays its own cost only after some minutes of computing. -->
+    <test.jit>-XX:TieredStopAtLevel=1</test.jit>
+    <!--
+      The JVM that runs the tests. It may hold the architecture checks' classes and a whole recording at once. Netty checks every buffer
+      for leaks, but takes no stack trace at each read and write.
+    -->
+    <test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xmx1g ${test.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true</test.jvm>
   </properties>
 
   <dependencyManagement>
