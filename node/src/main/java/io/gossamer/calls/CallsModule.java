@@ -16,6 +16,7 @@ import io.gossamer.inventory.ProgramDirectory;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallReport;
 import io.gossamer.proto.CallWindow;
+import io.gossamer.proto.HostCalls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,8 +92,10 @@ public final class CallsModule implements NodeModule {
                 : Optional.empty();
         parties = new PartyService(context.config().node().name(), context.clock(), membership, replication, programs);
         host.sockets().subscribe(local::addListeners);
-        host.annotateWith(
-                listed -> listed.toBuilder().setObservesCalls(isObserving()).build());
+        host.annotateWith(listed -> listed.toBuilder()
+                .setObservesCalls(isObserving())
+                .setCalls(HostCalls.newBuilder().setFix(status.fix()).addAllExcludedPorts(config.excludedPorts()))
+                .build());
     }
 
     /** Whether this host's calls are being measured. */

@@ -63,6 +63,11 @@ final class CallsStatus {
                 : "measured from this host's packets";
     }
 
+    /** The one step that would get this host's calls measured, or an empty string if they are. */
+    synchronized String fix() {
+        return observing ? "" : isOff() ? "To measure calls, " + installation.turnOn + "." : repair();
+    }
+
     /** Present while a helper that is turned on stays silent. Waiting does not help one that lacks its capability. */
     synchronized Optional<String> problem(long nowNanos) {
         if (missingSinceNanos.isEmpty()

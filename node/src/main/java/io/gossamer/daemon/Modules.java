@@ -215,6 +215,7 @@ final class Modules implements AutoCloseable {
                 metrics::recordOwnMetrics,
                 telemetry::masker));
         traceQuery.addServicesFrom(callQuery::services);
+        traceQuery.showCalls(callQuery::measured);
         KubernetesModule kubernetes = add(new KubernetesModule(
                 context,
                 membership,

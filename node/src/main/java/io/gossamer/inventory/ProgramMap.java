@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,7 @@ public final class ProgramMap {
     public record Edge(Program caller, Program callee, int connections, long lastSeenMillis) {}
 
     private static final int PODS_PER_SERVICE_MAX = 8;
+    private static final Pattern UNNAMED = Pattern.compile("\\[?(.+?)]?:(\\d{1,5})");
 
     private final List<HostPrograms> hosts;
     private final Map<Entity, Program> programs = new HashMap<>();
@@ -94,6 +97,24 @@ public final class ProgramMap {
      */
     public Optional<Program> resolve(String fromNode, String address, int port) {
         return resolveAll(fromNode, address, port).findFirst();
+    }
+
+    /**
+     * The program behind a callee that has the name {@code ADDRESS:PORT} or {@code NODE:PORT}. A server's first calls are counted so,
+     * because it is identified only some seconds later.
+     *
+     * @param calleeNode empty if it was taken to be outside the mesh
+     */
+    public Optional<Program> resolveCallee(String fromNode, String callee, String calleeNode) {
+        Matcher name = UNNAMED.matcher(callee);
+        if (!name.matches()) {
+            return Optional.empty();
+        }
+        int port = Integer.parseInt(name.group(2));
+        return calleeNode.isEmpty()
+                ? resolve(fromNode, name.group(1), port)
+                : Optional.of(calleeNode).filter(name.group(1)::equals).flatMap(node -> resolve(node, node, port)
+                        .or(() -> resolve(node, "localhost", port)));
     }
 
     /** A socket does not tell which of a service's pods it reached. */

@@ -121,6 +121,14 @@ class CallsMeshTest {
                             .body())
                     .contains("pay.example")
                     .doesNotContain("\"n1\"");
+            assertThat(Fixtures.send(Fixtures.to(
+                                    first, "/api/v1/dependency-history?caller=other+programs+on+n2&callee=pay.example"))
+                            .body())
+                    .contains("bad password", "POST /charge")
+                    .doesNotContain("hunter2");
+            assertThat(Fixtures.send(Fixtures.to(first, "/api/v1/dependency-history?caller=n2"))
+                            .statusCode())
+                    .isEqualTo(400);
             assertThat(Fixtures.send(Fixtures.to(first, "/api/v1/calls?limit=1001"))
                             .statusCode())
                     .isEqualTo(400);

@@ -10,6 +10,7 @@ import io.gossamer.proto.DebugDumpReply;
 import io.gossamer.proto.Event;
 import io.gossamer.proto.LinksRequest;
 import io.gossamer.proto.NearRequest;
+import io.gossamer.proto.ServerCoverageReply;
 import java.io.IOException;
 import java.util.TimeZone;
 import org.junit.jupiter.api.AfterEach;
@@ -47,6 +48,27 @@ class OutputSnapshotTest {
             assertThat(terminal.err()).isEmpty();
             Snapshots.check(name + "." + (format.equals("table") ? "txt" : format), terminal.out());
         }
+    }
+
+    @Test
+    void statusNamesTheServersThatAreNotMeasuredAndKeepsItsExitCode() {
+        ServerCoverageReply.Builder servers =
+                ServerCoverageReply.newBuilder().setTotal(6).setMeasured(5).setWithoutLog(4);
+        servers.addServersBuilder()
+                .setName("Redis")
+                .setNode("n2")
+                .addGapsBuilder()
+                .setKind("no_calls")
+                .setFix("Turn it on.");
+        server.answer("ServerCoverage", servers.build());
+        RecordingTerminal terminal = run("Status", ExampleMesh.status(true), "status");
+        assertThat(terminal.out())
+                .contains(
+                        "1 of 6 servers is not measured",
+                        "5 of 6 measured, 4 without a readable log",
+                        "Not measured: Redis on n2. Turn it on.",
+                        "`gossamer programs`");
+        assertThat(terminal.code()).isZero();
     }
 
     @Test

@@ -172,6 +172,8 @@ class ApiConventionsTest {
                 "q=%7B%7D",
                 "/traceql-values",
                 "field=name",
+                "/dependency-history",
+                "caller=a&callee=b",
                 "/history",
                 "from=n1&to=n2");
         SoftAssertions softly = new SoftAssertions();

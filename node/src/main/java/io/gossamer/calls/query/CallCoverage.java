@@ -4,6 +4,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.LocalCallsReply;
 import io.gossamer.proto.QueryCoverage;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -14,7 +15,7 @@ final class CallCoverage {
     static final String OVERFLOW =
             "There are too many pairs of programs; some are counted as " + CallPair.OTHER.callee() + ".";
 
-    static final String STOPPED = "The observer of calls has stopped on %s. Run `gossamer status` there.";
+    private static final String STOPPED = "The observer of calls has stopped on %s. Run `gossamer status` there.";
 
     private static final int NAMED_MAX = 10;
 
@@ -52,13 +53,33 @@ final class CallCoverage {
         return coverage;
     }
 
+    /** What to add to a reply that also has other sources, and already names some nodes as missing. */
+    static List<String> gaps(HostQuery.Replies<LocalCallsReply> replies, Collection<String> knownMissing) {
+        QueryCoverage.Builder coverage = QueryCoverage.newBuilder();
+        warn(
+                coverage,
+                replies.unreached().stream()
+                        .filter(each -> !each.getReason().equals(CallFailure.OLDER_VERSION))
+                        .map(each -> each.getNode().getName())
+                        .filter(node -> !knownMissing.contains(node))
+                        .sorted()
+                        .toList(),
+                "The calls that were measured on %s are missing; see `gossamer calls`.");
+        warn(coverage, stopped(replies.replies()), STOPPED);
+        if (replies.replies().stream().anyMatch(LocalCallsReply::getCoarse)) {
+            coverage.addWarnings(
+                    "Some calls were read from the series, so the latencies that come from packets are rough.");
+        }
+        return coverage.getWarningsList();
+    }
+
     /** The nodes whose figures end before a range that reaches the present. */
-    static List<String> stopped(List<LocalCallsReply> nodes) {
+    private static List<String> stopped(List<LocalCallsReply> nodes) {
         return names(nodes, node -> node.getStepsCount() > 0 && node.getPresent() && !node.getObserving());
     }
 
     /** @param sentence with {@code %s} for the nodes; it is left out if there are none */
-    static void warn(QueryCoverage.Builder coverage, List<String> nodes, String sentence) {
+    private static void warn(QueryCoverage.Builder coverage, List<String> nodes, String sentence) {
         if (!nodes.isEmpty()) {
             coverage.addWarnings(sentence.replace(
                     "%s",

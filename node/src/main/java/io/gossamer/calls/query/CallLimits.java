@@ -31,6 +31,9 @@ final class CallLimits {
 
     static final int KEPT_ERRORS_MAX = 3;
 
+    /** Of an edge of the service map. */
+    static final int SHOWN_ERRORS_MAX = 8;
+
     static final int PROTOCOLS_MAX = 4;
     static final int NAME_LENGTH_MAX = 128;
     static final int TEXT_LENGTH_MAX = 200;

@@ -10,15 +10,16 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
+import io.gossamer.inventory.MeasuredCalls;
 import io.gossamer.inventory.MoreServices;
 import io.gossamer.inventory.ProgramDirectory;
+import io.gossamer.inventory.ProgramMap;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.proto.CallQueryGrpc;
 import io.gossamer.proto.CallWindow;
 import io.gossamer.proto.CallsReply;
 import io.gossamer.proto.CallsRequest;
-import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.LocalCallsReply;
 import io.gossamer.proto.LocalCallsRequest;
 import io.gossamer.proto.ServiceStatsReply;
@@ -128,17 +129,32 @@ public final class CallQueryModule implements NodeModule {
         };
     }
 
+    /** Asks for the calls between all programs. Does not block. */
+    public CompletableFuture<MeasuredCalls> measured(TimeRange range) {
+        boolean fine = range.startMillis()
+                >= context.clock().wallMillis() - CallLimits.FINE_KEPT_MILLIS + 2 * CallLimits.FINE_STEP_MILLIS;
+        LocalCallsRequest stepped = over(range)
+                .setStepMillis(
+                        fine ? CallLimits.FINE_STEP_MILLIS : stepOf(range).toMillis())
+                .build();
+        return ask(over(range).build())
+                .thenCompose(replies -> readers.submit(() ->
+                        new MapCalls(replies, stepped, request -> ask(request).join())));
+    }
+
     private ServiceStatsReply addToList(
             ServerRows servers, ServiceStatsReply reply, Map<String, Set<String>> logWriters) {
-        Optional<List<HostPrograms>> hosts = reply.getServicesCount() == 0
-                ? Optional.of(List.of())
+        Optional<ProgramMap> known = reply.getServicesCount() == 0 && !servers.hasUnnamed()
+                ? Optional.of(new ProgramMap(List.of()))
                 : programs.map()
-                        .thenApply(map -> Optional.of(map.hosts()))
+                        .thenApply(Optional::of)
                         .orTimeout(PROGRAMS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                         .exceptionally(failure -> Optional.empty())
                         .join();
-        ServiceStatsReply.Builder listed = servers.addToList(reply, hosts.orElse(List.of()), logWriters);
-        if (hosts.isEmpty()) {
+        ServiceStatsReply.Builder listed = known.map(servers::namedBy)
+                .orElse(servers)
+                .addToList(reply, known.map(ProgramMap::hosts).orElse(List.of()), logWriters);
+        if (known.isEmpty()) {
             listed.getCoverageBuilder()
                     .addWarnings("The programs could not be listed in time, so a server may appear under two names.");
         }

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -149,6 +150,33 @@ final class CallSum {
                                 .setOutcome(outcome.label)
                                 .setCount(count(outcome))
                                 .build()));
+    }
+
+    /** Failures come first. The calls of an outcome whose replies are no longer known make one entry without words. */
+    List<CallPairStats.Error> commonestErrors() {
+        Map<Reason, CallPairStats.Error> all = new HashMap<>(errors);
+        outcomes.forEach((outcome, count) -> {
+            long rest = count
+                    - errors.values().stream()
+                            .filter(error -> error.getOutcome().equals(outcome.label))
+                            .mapToLong(CallPairStats.Error::getCount)
+                            .sum();
+            if (outcome != Outcome.SUCCESS && rest > 0) {
+                all.merge(
+                        new Reason(outcome.label, "", ""),
+                        CallPairStats.Error.newBuilder()
+                                .setOutcome(outcome.label)
+                                .setCount(rest)
+                                .build(),
+                        (known, more) -> known.toBuilder()
+                                .setCount(known.getCount() + rest)
+                                .build());
+            }
+        });
+        return all.values().stream()
+                .sorted(COMMONEST_FIRST)
+                .limit(CallLimits.SHOWN_ERRORS_MAX)
+                .toList();
     }
 
     /** With only the commonest errors. */

@@ -2,6 +2,7 @@ package io.gossamer.calls.query;
 
 import io.gossamer.proto.LocalCallsReply;
 import io.gossamer.proto.LocalCallsReply.Accuracy;
+import io.gossamer.proto.RequestStats;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -29,5 +30,18 @@ final class MeshSum {
         if (!pair.getCalleeNode().isEmpty()) {
             calleeNodes.add(pair.getCalleeNode());
         }
+    }
+
+    RequestStats.Builder describe() {
+        RequestStats.Builder row = RequestStats.newBuilder()
+                .setCount(sum.calls())
+                .setErrors(sum.failed())
+                .setPerSecond(perSecond)
+                .setMeasuredBy("packets");
+        sum.quantileSeconds(0.5).ifPresentOrElse(row::setP50Seconds, () -> row.setUntimed(true));
+        sum.quantileSeconds(0.95).ifPresent(row::setP95Seconds);
+        sum.quantileSeconds(0.99).ifPresent(row::setP99Seconds);
+        sum.quantileSeconds(1).ifPresent(row::setMaxSeconds);
+        return row;
     }
 }

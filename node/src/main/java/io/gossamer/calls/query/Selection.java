@@ -5,7 +5,9 @@ import io.gossamer.proto.LocalCallsReply;
 import io.gossamer.proto.LocalCallsReply.Accuracy;
 import io.gossamer.proto.LocalCallsRequest;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
@@ -19,10 +21,12 @@ final class Selection {
 
     private final LocalCallsRequest request;
     private final Map<Long, Step> steps = new TreeMap<>();
+    private final Set<CallPair> wanted = new HashSet<>();
     private int rows;
 
     Selection(LocalCallsRequest request) {
         this.request = request;
+        request.getPairsList().forEach(pair -> wanted.add(CallPair.of(pair)));
     }
 
     long fromMillis() {
@@ -39,6 +43,9 @@ final class Selection {
     }
 
     boolean includes(CallPair pair) {
+        if (!wanted.isEmpty()) {
+            return wanted.contains(pair);
+        }
         String program = request.getProgram();
         return program.isEmpty() || pair.hasCallee(program) || (!request.getCalleesOnly() && pair.hasCaller(program));
     }

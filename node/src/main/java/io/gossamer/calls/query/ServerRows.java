@@ -1,7 +1,7 @@
 package io.gossamer.calls.query;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.inventory.ProgramMap;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.LocalCallsReply;
@@ -39,6 +39,28 @@ final class ServerRows {
     /** Whether no node measured calls in the range. */
     boolean isEmpty() {
         return observed.isEmpty();
+    }
+
+    /** Whether some calls went to what has only an address and a port. */
+    boolean hasUnnamed() {
+        return replies.replies().stream()
+                .flatMap(node -> node.getStepsList().stream())
+                .flatMap(step -> step.getPairsList().stream())
+                .anyMatch(pair -> pair.getCallee().contains(":"));
+    }
+
+    /** Moves such calls to the programs that listen there. */
+    ServerRows namedBy(ProgramMap programs) {
+        List<LocalCallsReply> named = new ArrayList<>();
+        for (LocalCallsReply node : replies.replies()) {
+            LocalCallsReply.Builder copy = node.toBuilder();
+            copy.getStepsBuilderList().forEach(step -> step.getPairsBuilderList()
+                    .forEach(pair -> programs.resolveCallee(node.getNode(), pair.getCallee(), pair.getCalleeNode())
+                            .ifPresent(
+                                    server -> pair.setCallee(server.getName()).setCalleeNode(server.getNode()))));
+            named.add(copy.build());
+        }
+        return new ServerRows(new HostQuery.Replies<>(named, replies.unreached(), replies.older()));
     }
 
     /** Lists each server that is not counted yet. If some of its name are, the others are listed by host. */
@@ -143,21 +165,11 @@ final class ServerRows {
 
     /** A server on a node without an observer lacks the calls of all clients that have none either. */
     private RequestStats.Builder describe(MeshSum server) {
-        CallSum sum = server.sum;
-        RequestStats.Builder row = RequestStats.newBuilder()
-                .setCount(sum.calls())
-                .setErrors(sum.failed())
-                .setPerSecond(server.perSecond)
+        return server.describe()
                 .addAllNodes(server.calleeNodes)
-                .setMeasuredBy("packets")
                 .setOutside(server.calleeNodes.isEmpty())
                 .setAccuracy(Accuracies.label(
                         observed.containsAll(server.calleeNodes) ? server.accuracy : Accuracy.INCOMPLETE));
-        sum.quantileSeconds(0.5).ifPresentOrElse(row::setP50Seconds, () -> row.setUntimed(true));
-        sum.quantileSeconds(0.95).ifPresent(row::setP95Seconds);
-        sum.quantileSeconds(0.99).ifPresent(row::setP99Seconds);
-        sum.quantileSeconds(1).ifPresent(row::setMaxSeconds);
-        return row;
     }
 
     private ServiceStatsReply.Builder warned(ServiceStatsReply reply) {
@@ -166,20 +178,7 @@ final class ServerRows {
         Set<String> missing = coverage.getMissingList().stream()
                 .map(QueryCoverage.Missing::getNode)
                 .collect(Collectors.toSet());
-        CallCoverage.warn(
-                coverage,
-                replies.unreached().stream()
-                        .filter(each -> !each.getReason().equals(CallFailure.OLDER_VERSION))
-                        .map(each -> each.getNode().getName())
-                        .filter(node -> !missing.contains(node))
-                        .sorted()
-                        .toList(),
-                "The calls that were measured on %s are missing; see `gossamer calls`.");
-        CallCoverage.warn(coverage, CallCoverage.stopped(replies.replies()), CallCoverage.STOPPED);
-        if (replies.replies().stream().anyMatch(LocalCallsReply::getCoarse)) {
-            coverage.addWarnings(
-                    "Some calls were read from the series, so the latencies that come from packets are rough.");
-        }
+        coverage.addAllWarnings(CallCoverage.gaps(replies, missing));
         return warned;
     }
 }

@@ -48,6 +48,10 @@ final class Dependants {
                     .forEach(open::add);
         }
         SortedSet<String> callers = new TreeSet<>(reached);
+        // These stand for many callers, and raise no alert of their own.
+        map.getNodesList().stream()
+                .filter(node -> node.getType().matches("clients|host"))
+                .forEach(node -> callers.remove(node.getName()));
         callers.removeIf(name -> known.matches(Map.of("service", name)) || silenced.contains(name));
         return callers.isEmpty()
                 ? Optional.empty()

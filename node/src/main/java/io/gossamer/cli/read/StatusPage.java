@@ -14,18 +14,20 @@ import io.gossamer.proto.StatusReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** The page that {@code status} shows: the verdict first, the numbers under it. */
 final class StatusPage {
     private StatusPage() {}
 
-    static void print(StatusReply reply, Page page) {
+    static void print(StatusReply reply, Optional<ServerLines> servers, Page page) {
         boolean well = reply.getProblemsCount() == 0 && reply.getComplete();
         page.line(well ? Tone.GOOD : Tone.BAD, (well ? "● " : "✗ ") + reply.getVerdict());
         if (!reply.getWorstIncident().isEmpty()) {
             page.line("  " + page.paint(Tone.BAD, "▲ ") + reply.getWorstIncident());
         }
         reply.getProblemsList().forEach(problem -> page.line("  " + page.paint(Tone.WARN, "! ") + problem));
+        servers.ifPresent(lines -> lines.printGap(page));
         page.blank();
         Table table = new Table().left("", "");
         row(table, "node", node(reply));
@@ -33,6 +35,7 @@ final class StatusPage {
         row(table, "members", members(reply.getMembers()));
         row(table, "links", links(reply.getLinks()));
         row(table, "alerts", reply.getAlertsFiring() + " firing, " + reply.getAlertsPending() + " pending");
+        row(table, "servers", servers.map(ServerLines::summary).orElse(""));
         row(table, "raft", raft(reply.getRaft()));
         row(table, "self", self(reply.getSelf()));
         row(table, "calls", reply.getCalls());
@@ -41,6 +44,7 @@ final class StatusPage {
         row(table, "ports", ports(reply));
         row(table, "data", reply.getDataDir());
         page.table(table);
+        servers.ifPresent(lines -> lines.printSteps(page));
         if (reply.getSecurityWarningsCount() > 0) {
             page.blank();
             reply.getSecurityWarningsList().forEach(warning -> page.line(Tone.WARN, "security: " + warning));

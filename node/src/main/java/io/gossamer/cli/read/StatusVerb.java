@@ -12,6 +12,7 @@ import io.gossamer.proto.AlertsRequest;
 import io.gossamer.proto.StatusReply;
 import io.gossamer.proto.StatusRequest;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,6 +47,9 @@ public final class StatusVerb extends ReadVerb<StatusReply> {
                     "Act as a Nagios plug-in: print one line and exit with 0 (OK), 1 (WARNING), 2 (CRITICAL) or 3 (UNKNOWN).")
     boolean nagios;
 
+    /** Read for the table only, because it takes a question to every node. */
+    private Optional<ServerLines> servers = Optional.empty();
+
     @Override
     public Integer call() throws Exception {
         if (!nagios) {
@@ -69,9 +73,13 @@ public final class StatusVerb extends ReadVerb<StatusReply> {
 
     @Override
     protected StatusReply fetch(MeshClient mesh) {
-        return wait || waitMax != null
+        StatusReply reply = wait || waitMax != null
                 ? awaited(mesh)
                 : mesh.ask(stub -> stub.status(StatusRequest.getDefaultInstance()));
+        if (!nagios && printsTable()) {
+            servers = ServerLines.fetch(mesh);
+        }
+        return reply;
     }
 
     private StatusReply awaited(MeshClient mesh) {
@@ -110,7 +118,7 @@ public final class StatusVerb extends ReadVerb<StatusReply> {
 
     @Override
     protected void page(StatusReply reply, Page page) {
-        StatusPage.print(reply, page);
+        StatusPage.print(reply, servers, page);
     }
 
     @Override

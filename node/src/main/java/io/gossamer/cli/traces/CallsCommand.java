@@ -171,7 +171,7 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
                 + shown.substring(Character.isLowSurrogate(shown.charAt(tail)) ? tail + 1 : tail);
     }
 
-    private static String rate(double perSecond) {
+    static String rate(double perSecond) {
         if (perSecond > 0 && perSecond < 0.005) {
             return "<0.01";
         }

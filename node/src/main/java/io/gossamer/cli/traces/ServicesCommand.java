@@ -197,6 +197,7 @@ public final class ServicesCommand extends QueryCommand<Message> {
             stats.getUnavailableList().forEach(node -> page.line(Tone.BAD, Escape.line(describe(node))));
             suggest(table, stats.getFilterValues(), page);
         } else if (reply instanceof ServiceDependenciesReply map) {
+            CallsCommand.explainMarks(map.getDependenciesList().stream().map(ServiceDependency::getAccuracy), page);
             suggest(table, map.getFilterValues(), page);
         }
     }
@@ -258,14 +259,17 @@ public final class ServicesCommand extends QueryCommand<Message> {
     }
 
     private static Table table(ServiceDependenciesReply reply) {
-        Table table = new Table().left("CALLER", "CALLEE").right("CALLS", "ERRORS", "P50", "P95");
+        Table table = new Table()
+                .left("CALLER", "CALLEE")
+                .right("CALLS", "ERRORS", "P50", "P95", "PER SEC")
+                .left("SOURCE");
         Map<String, Cell> names = new HashMap<>();
         for (ServiceMapNode node : reply.getNodesList()) {
             if (!node.getProgram().isEmpty()) {
                 String where = node.getProgram() + " on " + String.join(", ", node.getNodesList());
                 String text = where.equals(node.getName()) ? where : node.getName() + " (" + where + ")";
                 names.put(node.getName(), node.getProblem().isEmpty() ? Cell.of(text) : Cell.of(text, Tone.BAD));
-            } else if (!node.getState().equals("up")) {
+            } else if (!node.getState().equals("up") && !node.getType().matches("clients|host")) {
                 names.put(
                         node.getName(),
                         node.getState().isEmpty()
@@ -276,19 +280,22 @@ public final class ServicesCommand extends QueryCommand<Message> {
         for (ServiceDependency edge : reply.getDependenciesList()) {
             Cell caller = names.getOrDefault(edge.getCaller(), Cell.of(edge.getCaller()));
             Cell callee = names.getOrDefault(edge.getCallee(), Cell.of(edge.getCallee()));
-            if (edge.getLastKnown() || edge.hasConnections()) {
-                Cell unknown = Cell.of("-", Tone.FAINT);
+            Cell unknown = Cell.of("-", Tone.FAINT);
+            if (edge.getLastKnown() || (edge.hasConnections() && !edge.hasMeasuredBy())) {
                 Cell calls = edge.hasConnections() ? Cell.of("sockets only", Tone.FAINT) : unknown;
-                table.row(caller, callee, calls, unknown, unknown, unknown);
+                table.row(caller, callee, calls, unknown, unknown, unknown, unknown, Cell.of(""));
                 continue;
             }
+            String mark = CallsCommand.mark(edge.getAccuracy());
             table.row(
                     caller,
                     callee,
-                    number(edge.getCalls()),
-                    errorRate(edge.getErrors(), edge.getCalls()),
-                    delay(edge.getP50Seconds()),
-                    delay(edge.getP95Seconds()));
+                    mark.isEmpty() ? number(edge.getCalls()) : Cell.of(mark + edge.getCalls()),
+                    edge.getCalls() == 0 ? unknown : errorRate(edge.getErrors(), edge.getCalls()),
+                    edge.getUntimed() ? unknown : delay(edge.getP50Seconds()),
+                    edge.getUntimed() ? unknown : delay(edge.getP95Seconds()),
+                    edge.hasPerSecond() ? Cell.of(mark + CallsCommand.rate(edge.getPerSecond())) : unknown,
+                    Cell.of(edge.getMeasuredBy()));
         }
         return table;
     }

@@ -24,6 +24,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class OverviewMapper {
     private static final int INCIDENTS_MAX = 20;
+    private static final int CAUSE_NODES_MAX = 8;
     private static final int PROBLEMS_MAX = 20;
     private static final int SERVICES_MAX = 8;
     private static final int ROWS_MAX = 5;
@@ -96,6 +97,7 @@ final class OverviewMapper {
                     .clearImpact()
                     .clearCallers()
                     .clearNodes()
+                    .addAllNodes(first(CAUSE_NODES_MAX, whole.getCause().getNodesList().stream()))
                     .clearEvidence()
                     .addAllEvidence(first(1, whole.getCause().getEvidenceList().stream()));
         }

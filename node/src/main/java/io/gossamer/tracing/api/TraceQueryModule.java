@@ -12,13 +12,13 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.hosts.HostEvidence;
+import io.gossamer.inventory.MeasuredCalls;
 import io.gossamer.inventory.MoreServices;
 import io.gossamer.inventory.ProgramDirectory;
-import io.gossamer.inventory.ProgramMap;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.model.Member;
 import io.gossamer.network.bandwidth.InstrumentModule;
-import io.gossamer.proto.ServiceDependenciesReply;
+import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import io.gossamer.proto.ShardRequest;
@@ -49,10 +49,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Answers queries about traces and application metrics. Its threads start with the first query and end when idle. */
 public final class TraceQueryModule implements NodeModule {
@@ -60,11 +60,11 @@ public final class TraceQueryModule implements NodeModule {
     private final NodeContext context;
     private final TelemetryModule telemetry;
     private final InstrumentModule instruments;
-    private volatile Optional<ProgramDirectory> programs = Optional.empty();
     private volatile Function<ServiceStatsRequest, MoreServices> moreServices = request -> MoreServices.NONE;
     private final LocalShard shard;
     private final CopyShards copies;
     private final TraceQueries queries;
+    private final MapService map;
     private final RosterPublisher rosters;
     private final TraceQlQueries traceQl;
     private final WorkerPool coordinators;
@@ -110,6 +110,9 @@ public final class TraceQueryModule implements NodeModule {
         MeshShards shards = new MeshShards(membership, shard, copies, telemetry::holders);
         rosters = new RosterPublisher(context, telemetry, shards, mirror.recipients());
         queries = new TraceQueries(shards, context.clock()::wallMillis, context.clock()::monotonicNanos);
+        map = new MapService(queries, context.clock()::wallMillis, () -> Stream.concat(
+                        membership.directory().others().stream().map(NodeRef::getName), Stream.of(shard.name()))
+                .toList());
         traceQl = new TraceQlQueries(queries, context.clock()::wallMillis);
         coordinators =
                 new WorkerPool(Niceness.threads("gossamer-trace-query"), ReadMemory.READS_MAX, context.apiTally());
@@ -126,7 +129,12 @@ public final class TraceQueryModule implements NodeModule {
 
     /** Lets the service map show programs that send no spans. */
     public void showPrograms(ProgramDirectory directory) {
-        programs = Optional.of(directory);
+        map.showPrograms(directory);
+    }
+
+    /** Lets the service map show the calls that packets measure. The function must not block. */
+    public void showCalls(Function<TimeRange, CompletableFuture<MeasuredCalls>> source) {
+        map.showCalls(source);
     }
 
     /** Lets the list of services show servers without spans or logs. The function must not block. */
@@ -143,24 +151,6 @@ public final class TraceQueryModule implements NodeModule {
         return more.addTo(reply, logWriters);
     }
 
-    /** Sockets describe the present and have no resource attributes, so past ranges and filtered maps show spans alone. */
-    private ServiceDependenciesReply dependencies(ServiceStatsRequest request) {
-        long now = context.clock().wallMillis();
-        TimeRange range = TimeRange.of(request.getStart(), request.getEnd(), request.getLookbackSeconds(), now);
-        boolean present = range.toNanos() >= now * 1_000_000 - 5 * TimeRange.MINUTE_NANOS
-                && (request.getEnvironment() + request.getNamespace() + request.getVersion() + request.getZone())
-                        .isEmpty();
-        Optional<CompletableFuture<Optional<ProgramMap>>> sockets = programs.filter(directory -> present)
-                .map(directory -> directory
-                        .map()
-                        .thenApply(Optional::of)
-                        .completeOnTimeout(Optional.empty(), 2, TimeUnit.SECONDS));
-        ServiceDependenciesReply reply = queries.serviceDependencies(request);
-        return sockets.flatMap(CompletableFuture::join)
-                .map(map -> ProgramEdges.add(reply, map, request.getService(), range.fromNanos() / 1_000_000))
-                .orElse(reply);
-    }
-
     @Override
     public void register(Registry registry) {
         QueryRoutes routes = routes(registry);
@@ -169,7 +159,9 @@ public final class TraceQueryModule implements NodeModule {
         routes.addSpanScan("traces", TraceQueryGrpc.getSearchTracesMethod(), queries::searchTraces);
         routes.add("service-names", TraceQueryGrpc.getServiceNamesMethod(), queries::serviceNames);
         routes.add("services", TraceQueryGrpc.getServiceStatsMethod(), this::services);
-        routes.add("dependencies", TraceQueryGrpc.getServiceDependenciesMethod(), this::dependencies);
+        routes.add("dependencies", TraceQueryGrpc.getServiceDependenciesMethod(), map::dependencies);
+        routes.add("dependency-history", TraceQueryGrpc.getDependencyHistoryMethod(), map::history);
+        routes.add("server-coverage", TraceQueryGrpc.getServerCoverageMethod(), request -> map.coverage());
         routes.add("link-impact", TraceQueryGrpc.getLinkImpactMethod(), queries::linkImpact);
         routes.add(
                 "linked-traces",

@@ -29,7 +29,17 @@ final class CallGraph {
 
     private record Hosts(String from, String to) {}
 
+    /** A call that stands for {@code times} calls. If they failed, {@code failed} is an example. */
+    record Timed(
+            TraceId trace,
+            long spanId,
+            long startNanos,
+            long nanos,
+            long times,
+            @Nullable TraceId failed) {}
+
     private static final class Calls {
+        final List<Timed> each = new ArrayList<>();
         final RequestTally tally = new RequestTally();
         /** These tallies hold transit times. */
         final Map<Hosts, RequestTally> transits = new HashMap<>();
@@ -79,6 +89,7 @@ final class CallGraph {
             }
         }
         calls.tally.add(call.trace(), span.durationNanos, failed, times);
+        calls.each.add(new Timed(call.trace(), span.id, span.startNanos, span.durationNanos, times, failed));
         calls.linked |= call.linked();
         if (span.peer.isBackend()) {
             peerTypes.put(span.peer.name(), span.peer.type());
@@ -97,10 +108,16 @@ final class CallGraph {
         }
     }
 
-    List<ServiceDependency> dependencies() {
+    List<Timed> calls(ServiceDependency dependency) {
+        Calls calls = edges.get(new Edge(dependency.getCaller(), dependency.getCallee(), dependency.getMessaging()));
+        return calls == null ? List.of() : calls.each;
+    }
+
+    /** With their rates over a period of {@code seconds}. */
+    List<ServiceDependency> dependencies(double seconds) {
         List<ServiceDependency> dependencies = new ArrayList<>();
         edges.forEach((edge, calls) -> {
-            RequestStats.Builder all = calls.tally.describe(1);
+            RequestStats.Builder all = calls.tally.describe(seconds);
             ServiceDependency.Builder dependency = ServiceDependency.newBuilder()
                     .setCaller(edge.caller())
                     .setCallee(edge.callee())
@@ -109,6 +126,8 @@ final class CallGraph {
                     .setLinked(calls.linked)
                     .setCalls(all.getCount())
                     .setErrors(all.getErrors())
+                    .setMeasuredBy("spans")
+                    .setPerSecond(all.getPerSecond())
                     .setP50Seconds(all.getP50Seconds())
                     .setP95Seconds(all.getP95Seconds())
                     .setSlowestTraceId(all.getSlowestTraceId())

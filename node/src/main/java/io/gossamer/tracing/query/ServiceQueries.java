@@ -103,9 +103,7 @@ public final class ServiceQueries {
                 totals.rows.values().forEach(tally -> tally.programs()
                         .forEach(program -> tally.hosts().forEach(node -> logWriters.accept(program, node))));
             }
-            // Rates leave out the future and the time before the mesh's first span in the range.
-            long to = Math.min(nowNanos, range.endMinute() * TimeRange.MINUTE_NANOS);
-            describe(run, totals, new TimeRange(counts.withLogged().fromNanos(), to), reply);
+            describe(run, totals, period(counts, range, nowNanos), reply);
         }
         UnavailableServices unavailable = new UnavailableServices(run, filter);
         Map<String, List<String>> hosts = new HashMap<>();
@@ -169,14 +167,17 @@ public final class ServiceQueries {
     }
 
     /** The whole map, or the calls to and from the request's service. */
-    ServiceDependenciesReply.Builder map(QueryRun run, ServiceStatsRequest request, TimeRange range) {
+    SpanMap map(QueryRun run, ServiceStatsRequest request, TimeRange range, long nowNanos) {
         Deployment filter = filter(request);
         SpanCounts counts = count(run, range, filter);
         UnavailableServices unavailable = new UnavailableServices(run, filter);
         CallGraph graph = pair(run, counts, filter, unavailable);
 
         Map<String, Peer.Type> peerTypes = new HashMap<>(graph.peerTypes);
-        List<ServiceDependency> edges = graph.dependencies();
+        TimeRange period =
+                counts.minutes.isEmpty() && counts.logged.isEmpty() ? range : period(counts, range, nowNanos);
+        double seconds = period.lengthMillis() / 1e3;
+        List<ServiceDependency> edges = graph.dependencies(seconds);
         Set<List<String>> known = new HashSet<>();
         edges.forEach(edge -> known.add(List.of(edge.getCaller(), edge.getCallee())));
         unavailable.lastKnownCalls(graph.addresses, peerTypes).stream()
@@ -200,7 +201,34 @@ public final class ServiceQueries {
                             ? unavailable.describe(name, graph.hosts.getOrDefault(name, Set.of()))
                             : peerNode(name, peerTypes.getOrDefault(name, Peer.Type.NONE)));
         }
-        return graph.estimate == null ? reply : reply.setEstimate(graph.estimate);
+        if (graph.estimate != null) {
+            reply.setEstimate(graph.estimate);
+        }
+        return new SpanMap(
+                reply,
+                graph,
+                period,
+                filter.equals(Deployment.NONE)
+                        ? LoggedProgram.read(run, counts, seconds, graph.addresses::isService)
+                        : List.of());
+    }
+
+    /** Rates leave out the future and the time before the mesh's first request in the range. */
+    private static TimeRange period(SpanCounts counts, TimeRange range, long nowNanos) {
+        return new TimeRange(
+                counts.withLogged().fromNanos(), Math.min(nowNanos, range.endMinute() * TimeRange.MINUTE_NANOS));
+    }
+
+    /** From the summaries alone, the names of the services with spans in a range, and the programs whose logs count requests. */
+    RequestSources sources(QueryRun run, TimeRange range) {
+        SpanCounts counts = new SpanCounts(run, range);
+        Totals totals = new Totals(SpanTotalsRequest.getDefaultInstance());
+        if (!counts.minutes.isEmpty()) {
+            totals.ask(run, counts.summarizingNodes(), counts.occupied());
+        }
+        Set<String> traced = new HashSet<>();
+        totals.rows.keySet().forEach(key -> traced.add(key.service()));
+        return new RequestSources(traced, LoggedProgram.read(run, counts, range.lengthMillis() / 1e3, site -> false));
     }
 
     private static ServiceMapNode peerNode(String name, Peer.Type type) {

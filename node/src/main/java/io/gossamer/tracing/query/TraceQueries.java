@@ -6,6 +6,7 @@ import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppMetricsReply;
 import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.proto.CallAttribution;
+import io.gossamer.proto.DependencyHistoryReply;
 import io.gossamer.proto.GetTraceReply;
 import io.gossamer.proto.GetTraceRequest;
 import io.gossamer.proto.LinkImpactReply;
@@ -14,7 +15,7 @@ import io.gossamer.proto.SearchLogsReply;
 import io.gossamer.proto.SearchLogsRequest;
 import io.gossamer.proto.SearchTracesReply;
 import io.gossamer.proto.SearchTracesRequest;
-import io.gossamer.proto.ServiceDependenciesReply;
+import io.gossamer.proto.ServiceDependency;
 import io.gossamer.proto.ServiceNamesReply;
 import io.gossamer.proto.ServiceNamesRequest;
 import io.gossamer.proto.ServiceStatsReply;
@@ -33,6 +34,7 @@ import io.gossamer.telemetry.spans.CallVerdicts;
 import io.gossamer.text.Escape;
 import io.gossamer.tracing.blame.ProbeHistory;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -262,10 +264,22 @@ public final class TraceQueries implements StoreQueries {
                 .build());
     }
 
-    public ServiceDependenciesReply serviceDependencies(ServiceStatsRequest request) {
+    public SpanMap serviceMap(ServiceStatsRequest request) {
         TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
-        return run(run ->
-                services.map(run, request, range).setCoverage(run.coverage()).build());
+        return run(run -> {
+            SpanMap map = services.map(run, request, range, wallMillis.getAsLong() * 1_000_000);
+            map.reply.setCoverage(run.coverage());
+            return map;
+        });
+    }
+
+    /** The calls of some of a map's edges over time, and their errors. */
+    public DependencyHistoryReply.Builder history(SpanMap map, Collection<ServiceDependency> edges) {
+        return run(run -> SpanHistory.of(run, map, edges));
+    }
+
+    public RequestSources requestSources(TimeRange range) {
+        return run(run -> services.sources(run, range));
     }
 
     public LinkImpactReply linkImpact(LinkImpactRequest request) {

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
+import io.gossamer.inventory.ProgramMap;
 import io.gossamer.promql.model.MemorySource;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallWindow;
@@ -121,6 +122,25 @@ class ServerRowsTest {
                         ask(last(HOUR, clock).setCalleesOnly(true).setProgram("nginx on b"), a, b))
                 .addToService(ServiceStatsReply.getDefaultInstance(), "nginx on b", 60_000);
         assertThat(one.getServices(0).getCount()).isEqualTo(3);
+    }
+
+    @Test
+    void theCallsFromBeforeAServerWasIdentifiedCountForIt() {
+        program("db", "b").addListenersBuilder().setAddress("0.0.0.0").setPort(5432);
+        a.add(next(
+                        clock,
+                        pair("shop@a", "10.0.0.2:5432", 1, 1),
+                        pair("shop@a", "b:5432@b", 2, 1),
+                        pair("shop@a", "db@b", 4, 1),
+                        pair("shop@a", "192.0.2.1:5432", 8, 1))
+                .build());
+        assertThat(new ServerRows(ask(last(HOUR, clock).setCalleesOnly(true), a))
+                        .namedBy(new ProgramMap(List.of(
+                                programs.setNode("b").addAddresses("10.0.0.2").build())))
+                        .addToList(known.build(), List.of(), Map.of())
+                        .getServicesList())
+                .extracting(RequestStats::getService, RequestStats::getCount)
+                .containsExactly(tuple("192.0.2.1:5432", 8L), tuple("db", 7L));
     }
 
     @Test

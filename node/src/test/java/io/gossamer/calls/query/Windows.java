@@ -1,6 +1,8 @@
 package io.gossamer.calls.query;
 
+import io.gossamer.inventory.MeasuredCalls;
 import io.gossamer.mirror.HostQuery;
+import io.gossamer.promql.model.MemorySource;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;
@@ -14,7 +16,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Builds the windows of tests. A party is written {@code name@node}, or just as its name if it is outside the mesh. */
-final class Windows {
+public final class Windows {
     private Windows() {}
 
     static CallWindow.Pair.Builder pair(String caller, String callee, int succeeded, double millis) {
@@ -55,6 +57,27 @@ final class Windows {
                 .setWatchedShare(1);
         Stream.of(pairs).forEach(window::addPairs);
         return window;
+    }
+
+    /** Ten good calls for each pair, which is written {@code caller > callee}. */
+    public static MeasuredCalls measured(String... pairs) {
+        ManualClock clock = new ManualClock();
+        NodeCalls node = new NodeCalls("a", clock, new MemorySource());
+        node.add(next(
+                        clock,
+                        Stream.of(pairs)
+                                .map(text -> text.split(" > ", -1))
+                                .map(ends -> pair(ends[0], ends[1], 10, 2))
+                                .toArray(CallWindow.Pair.Builder[]::new))
+                .build());
+        return measured(clock, node);
+    }
+
+    static MeasuredCalls measured(ManualClock clock, NodeCalls... nodes) {
+        return new MapCalls(
+                ask(last(Duration.ofHours(1), clock), nodes),
+                last(Duration.ofHours(1), clock).setStepMillis(60_000).build(),
+                request -> ask(request.toBuilder(), nodes));
     }
 
     static LocalCallsRequest.Builder last(Duration length, ManualClock clock) {

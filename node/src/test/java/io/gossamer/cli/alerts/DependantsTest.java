@@ -23,6 +23,8 @@ class DependantsTest {
         map.addNodesBuilder().setName("storefront");
         map.addNodesBuilder().setName("checkout");
         map.addNodesBuilder().setName("orders").setProgram("PostgreSQL").addNodes("db-1");
+        map.addNodesBuilder().setName("outside clients").setType("clients");
+        map.addDependenciesBuilder().setCaller("outside clients").setCallee("storefront");
         map.addDependenciesBuilder().setCaller("storefront").setCallee("checkout");
         map.addDependenciesBuilder().setCaller("checkout").setCallee("orders");
 

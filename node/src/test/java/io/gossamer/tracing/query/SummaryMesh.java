@@ -57,7 +57,8 @@ final class SummaryMesh implements Shards, AutoCloseable {
 
     ServiceDependenciesReply map(ServiceStatsRequest.Builder request, int pairedSpansMax) {
         return queries.run(run -> new ServiceQueries(pairedSpansMax)
-                .map(run, request.build(), range(request))
+                .map(run, request.build(), range(request), NOW_MILLIS * 1_000_000)
+                .reply
                 .setCoverage(run.coverage())
                 .build());
     }

@@ -162,7 +162,7 @@ final class TraceQueriesTest {
                 .containsExactlyInAnyOrderElementsOf(zipkins);
 
         // The map adds outside hosts that Zipkin does not know.
-        List<ServiceDependency> map = queries.serviceDependencies(ALL).getDependenciesList().stream()
+        List<ServiceDependency> map = queries.serviceMap(ALL).reply().getDependenciesList().stream()
                 .filter(edge -> !edge.getCallee().equals("archiver.st.internal"))
                 .toList();
         assertThat(calls(map)).as(what).containsExactlyInAnyOrderElementsOf(zipkins);
@@ -218,7 +218,7 @@ final class TraceQueriesTest {
                 span(1, 1, 0, "web", Kind.CLIENT, 59_990, 50)
                         .remoteEndpoint(
                                 Endpoint.newBuilder().serviceName("proxy").build()));
-        Supplier<List<String>> callees = () -> mesh.queries.serviceDependencies(ALL).getDependenciesList().stream()
+        Supplier<List<String>> callees = () -> mesh.queries.serviceMap(ALL).reply().getDependenciesList().stream()
                 .map(ServiceDependency::getCallee)
                 .toList();
         assertThat(callees.get()).containsExactly("proxy");
@@ -278,7 +278,7 @@ final class TraceQueriesTest {
                                 .serviceNames(ServiceNamesRequest.getDefaultInstance())
                                 .getCoverage(),
                         mesh.queries.serviceStats(ALL).getCoverage(),
-                        mesh.queries.serviceDependencies(ALL).getCoverage(),
+                        mesh.queries.serviceMap(ALL).reply().getCoverage(),
                         mesh.queries
                                 .linkImpact(LinkImpactRequest.getDefaultInstance())
                                 .getCoverage(),
