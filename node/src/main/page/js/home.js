@@ -1,13 +1,13 @@
 // @ts-check
 // Home: what is broken, who is affected, since when and why; then the health of services, targets, hosts and the network.
-import { html } from "./ui.js";
+import { html, signal, useEffect } from "./ui.js";
 import { useGet } from "./api.js";
 import { RecentEvents } from "./events.js";
 import { involvementOf } from "./incidents/involvement.js";
 import { IncidentRow, alertTitle, judge, lasted, titleOf } from "./incidents/summary.js";
 import { lossOf } from "./link-charts.js";
 import { overview } from "./live.js";
-import { Card, SHAPES, State } from "./parts.js";
+import { Card, Prose, SHAPES, State } from "./parts.js";
 import { alertTo, href, linkTo, nodeTo } from "./route.js";
 import { Term } from "./terms.js";
 import { rangeOf } from "./time-range.js";
@@ -16,23 +16,31 @@ import { FAILING_RATIO, Service, accuracyMark } from "./tracing/shared.js";
 import { clock, count, duration, percent } from "./words.js";
 
 const ROWS_MAX = 5;
+const UNMEASURED_ROWS_MAX = 2;
 const PROBLEMS_MAX = 4;
+
+/** How many servers were measured when Home last asked, for the window's title. It takes a question to every host. */
+export const serverCoverage = signal(null);
 
 /** @param {import("./views.js").ViewProps} props */
 export default function Home({ query }) {
   const reply = overview.value;
   const stats = useGet("services", { lookback_seconds: 300 }, { refreshSeconds: 15 });
+  const coverage = useGet("server-coverage", {}, { refreshSeconds: 15 });
+  useEffect(() => {
+    if (coverage.data || coverage.failure) serverCoverage.value = coverage.failure ? null : coverage.data;
+  }, [coverage.data, coverage.failure]);
   /** @type {any[]} */
   const incidents = reply.incidents;
   const services = rankServices(stats.data);
   const charted = incidents.flatMap((entry) => entry.services).find((name) => services.some((one) => one.name === name && one.count))
     ?? services.filter((one) => one.count).sort((a, b) => b.count - a.count)[0]?.name;
-  return html`<${Verdict} reply=${reply} />
+  return html`<${Verdict} reply=${reply} coverage=${coverage} />
     ${incidents.map((entry) => html`<${IncidentRow} key=${entry.incident.id} entry=${entry} />`)}
     ${reply.incidentsOpen > incidents.length && html`<p><a href=${href("incidents")}>${count(reply.incidentsOpen - incidents.length, "more incident")}</a></p>`}
     <${Advice} reply=${reply} />
     <div class="health">
-      <${Services} result=${stats} services=${services} /><${Targets} /><${Hosts} reply=${reply} /><${Network} reply=${reply} />
+      <${Services} result=${stats} services=${services} servers=${coverage.data} /><${Targets} /><${Hosts} reply=${reply} /><${Network} reply=${reply} />
     </div>
     <div class="glance">
       <div class="stack">
@@ -43,16 +51,26 @@ export default function Home({ query }) {
     </div>`;
 }
 
-/** @param {{reply: any}} props */
-function Verdict({ reply }) {
-  const { level, title } = judge(reply);
+/** @param {{reply: any, coverage: {data: any, failure: any}}} props */
+function Verdict({ reply, coverage }) {
+  const { level, title } = judge(reply, coverage.failure ? null : coverage.data);
   const { members, raft, alertsFiring, alertsPending } = reply.status;
   return html`<section class="verdict" id="verdict" data-level=${level}>
     <h1 aria-live="polite"><span class=${level} aria-hidden="true">${SHAPES[level]}</span> ${title}</h1>
     <p class="soft">${alertsFiring ? count(alertsFiring, "alert") : "No alert"} firing${alertsPending > 0 && `, ${alertsPending} pending`} · hosts: ${members.alive}/${members.total} alive ·${" "}
       ${raft.leader ? html`<${Term} name="leader" /> ${raft.leader.name}` : html`no <${Term} name="leader" />`}
       ${raft.voters > 0 && html` · ${raft.votersAlive}/${raft.voters} <${Term} name="voter">voters<//>`}</p>
+    <p class="soft" id="coverage"><${Measured} ...${coverage} /></p>
   </section>`;
+}
+
+/** @param {{data: any, failure: any}} props */
+function Measured({ data, failure }) {
+  if (failure || !data) return failure ? "Which servers are measured is unknown: " + failure.message : "Counting the servers…";
+  const { total, measured, withoutLog, unlisted } = data;
+  const parts = [total ? `${measured} of ${count(total, "server")} measured` : !unlisted.length && "No server was found",
+    withoutLog > 0 && `${withoutLog} without a readable log`, unlisted.length > 0 && `The servers of ${count(unlisted.length, "host")} are unknown`];
+  return html`${parts.filter(Boolean).join(" · ")} · <a href=${href("coverage")}>${measured < total || withoutLog ? "See what to do" : "Details"}</a>`;
 }
 
 /** Problems that are no incident, or not yet. @param {{reply: any}} props */
@@ -63,7 +81,7 @@ function Advice({ reply: { status, problemsOmitted, pending } }) {
   if (!problems.length && !pending.length) return null;
   return html`<ul class="card list small wrap" id="advice">
     ${pending.map((/** @type {any} */ alert) => html`<li><span class="badge"><${Term} name="pending" /></span> <a href=${alertTo(alert.id)}>${alertTitle(alert)}</a></li>`)}
-    ${problems.slice(0, PROBLEMS_MAX).map((text) => html`<li><span class="warn" aria-hidden="true">◐ </span>${text.split("`").map((part, at) => (at % 2 ? html`<code>${part}</code>` : part))}</li>`)}
+    ${problems.slice(0, PROBLEMS_MAX).map((text) => html`<li><span class="warn" aria-hidden="true">◐ </span><${Prose} text=${text} /></li>`)}
     ${more > 0 && html`<li class="soft">and ${more} more: see <code>gossamer status</code></li>`}
   </ul>`;
 }
@@ -108,14 +126,18 @@ function rankServices(reply) {
 /** @param {{level: string, children: any}} props */
 const Reading = ({ level, children }) => html`<span class=${level === "ok" ? "soft" : level}>${level !== "ok" && html`<span aria-hidden="true">${SHAPES[level]} </span>`}${children}</span>`;
 
-/** @param {{result: any, services: any[]}} props */
-function Services({ result, services }) {
-  const counts = Object.fromEntries(["ok", "unknown", "warn", "bad"].map((level) => [level, services.filter((one) => one.level === level).length]));
+/** @param {{result: any, services: any[], servers?: any}} props */
+function Services({ result, services, servers }) {
+  /** @type {any[]} */
+  const unmeasured = services.length ? (servers?.servers ?? []).filter((/** @type {any} */ server) => !server.measuredBy) : [];
+  const counts = Object.fromEntries(["ok", "unknown", "warn", "bad"].map((level) => [level, services.filter((one) => one.level === level).length + (level === "unknown" ? unmeasured.length : 0)]));
   const missing = result.data?.coverage.missing.length;
   const note = result.data && result.failure ? "Stale: " + result.failure.message : missing > 0 && count(missing, "host") + " did not answer";
-  return html`<${Health} title="Services" view="services" counts=${counts} unit="healthy in the last 5 min" note=${note}
-    rows=${services.map(({ name, level, text }) => [html`<${Service} name=${name} />`, html`<${Reading} level=${level}>${text}<//>`])}>
-    ${result.data ? html`<${FirstStep} view="connect" action="Connect an application">No requests were traced in the last 5 minutes.<//>` : html`<${Waiting} of=${result} />`}
+  const rows = services.map(({ name, level, text }) => [html`<${Service} name=${name} />`, html`<${Reading} level=${level}>${text}<//>`]);
+  rows.splice(services.length - counts.ok, 0, ...unmeasured.slice(0, UNMEASURED_ROWS_MAX)
+    .map(({ name, node }) => [html`<a href=${href("coverage")}>${name} on ${node}</a>`, html`<${Reading} level="unknown">not measured<//>`]));
+  return html`<${Health} title="Services" view="services" counts=${counts} unit="healthy in the last 5 min" note=${note} rows=${rows}>
+    ${result.data ? html`<${FirstStep} view="connect" action="Connect an application">No requests were measured in the last 5 minutes.<//>` : html`<${Waiting} of=${result} />`}
   <//>`;
 }
 

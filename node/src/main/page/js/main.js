@@ -14,16 +14,16 @@ import { PANELS, SECTIONS, VIEWS, viewNamed } from "./views.js";
 import { clock, count, span } from "./words.js";
 import { judge } from "./incidents/summary.js";
 // Someone who was just paged opens one of these two, so they load with the shell.
-import "./home.js";
+import { serverCoverage } from "./home.js";
 import "./incidents/page.js";
 
 const SHORTCUTS = VIEWS.filter((view) => view.key);
 
 function Page() {
-  useSignals(route, session, live.overview, live.failure, live.staleSince, live.staleParts, live.loaded);
+  useSignals(route, session, live.overview, live.failure, live.staleSince, live.staleParts, live.loaded, serverCoverage);
   const { view, args, query } = route.value;
   const entry = viewNamed(view);
-  const verdict = live.overview.value && judge(live.overview.value);
+  const verdict = live.overview.value && judge(live.overview.value, serverCoverage.value);
   useEffect(() => live.need(entry?.needs ?? []), [entry]);
   useEffect(() => {
     const sign = live.staleSince.value ? "◌ Stale" : verdict && SHAPES[verdict.level] + " " + verdict.title;

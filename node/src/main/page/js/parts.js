@@ -14,6 +14,11 @@ export function Badge({ children }) {
   return html`<span class="badge">${children}</span>`;
 }
 
+/** A node's sentence, with what it puts in backticks as code. */
+export function Prose({ text }) {
+  return text.split("`").map((part, at) => (at % 2 ? html`<code>${part}</code>` : part));
+}
+
 /** Both: how long ago for a glance, the time of day for the log. */
 export function When({ time }) {
   return html`<time datetime=${new Date(time).toISOString()} title=${new Date(time).toString()}>${clock(time)} <span class="soft">(${ago(time)})</span></time>`;

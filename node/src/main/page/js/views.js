@@ -42,6 +42,7 @@ export const VIEWS = [
 
   { name: "services", section: "services", tab: "Services", key: "v", needs: ["links", "alerts"], load: () => import("./tracing/services.js"), component: "Services" },
   { name: "service", section: "services", needs: ["links", "alerts"], load: () => import("./tracing/services.js"), component: "ServicePage" },
+  { name: "coverage", section: "services", tab: "Coverage", load: () => import("./coverage.js") },
   { name: "workloads", section: "services", tab: "Workloads", load: () => import("./workloads.js"), component: "Workloads" },
   { name: "workload", section: "services", load: () => import("./workloads.js"), component: "Workload" },
   { name: "targets", section: "services", tab: "Targets", load: () => import("./targets.js") },

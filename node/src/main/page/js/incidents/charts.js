@@ -3,6 +3,7 @@
 import { html } from "../ui.js";
 import { marksOf } from "../changes.js";
 import { HostCharts } from "../host-charts.js";
+import { Lazy } from "../lazy.js";
 import { LinkCharts, MeshCharts } from "../link-charts.js";
 import { Card } from "../parts.js";
 import { href, linkTo, nodeTo } from "../route.js";
@@ -11,6 +12,7 @@ import { RequestCharts } from "./request-charts.js";
 import { RuleSeries } from "./rule-series.js";
 
 const GONE_RULES = ["node_unreachable", "node_stopped"];
+const GUILTY_CALLS = { load: () => import("./guilty-calls.js") };
 
 /** A service that is dead reports no errors itself: its callers do. @param {any} cause @returns {string | undefined} */
 function failingCaller(cause) {
@@ -46,6 +48,7 @@ export function OnsetCharts({ incident, changes, range, time }) {
     cards.push(card("All links", "Open network", href("network", [], time), html`<${MeshCharts} ...${common} />`));
   }
 
+  if (cause || labels.service || labels.program) cards.push(html`<${Lazy} key="calls" part=${GUILTY_CALLS} props=${{ incident, time, ...common }} />`);
   const service = cause?.service || cause?.affectedServices[0] || alerts.find((/** @type {any} */ alert) => alert.labels.service)?.labels.service;
   for (const name of new Set([service, failingCaller(cause)].filter(Boolean))) {
     cards.push(card("Requests to " + name, "Open service", href("service", [name], time), html`<${RequestCharts} service=${name} ...${common} />`));

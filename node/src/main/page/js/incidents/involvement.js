@@ -9,9 +9,14 @@ const OWN_KINDS = ["service", "instance", "version"];
 const partsOf = (name) => name.split(/[\s:/]+/);
 
 /** A diagnosis says "postgresql db1" where the map says "postgresql://db1:5432/shop". @param {any} cause @param {string} name */
-function isCause(cause, name) {
+export function isCause(cause, name) {
+  if (cause?.kind === "program") {
+    const [program] = cause.subject.split(" on ");
+    return name === program || cause.nodes.some((/** @type {string} */ node) => name === `${program} on ${node}`);
+  }
   if (OWN_KINDS.includes(cause?.kind)) return cause.service === name;
-  return cause?.kind === "dependency" && Boolean(cause.dependency) && partsOf(cause.dependency).every((part) => partsOf(name).includes(part));
+  if (cause?.kind !== "dependency") return false;
+  return cause.dependency ? partsOf(cause.dependency).every((part) => partsOf(name).includes(part)) : cause.subject === name || cause.subject.startsWith(name + ":");
 }
 
 /** The open incidents that it causes or suffers from, worst first. @param {string} name @returns {any[]} IncidentOverviews */

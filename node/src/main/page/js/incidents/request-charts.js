@@ -24,7 +24,7 @@ function asStatistics({ series, stepSeconds, coverage }, quantiles) {
   }
   const complete = Date.now() - 1000 * (stepSeconds + EXPORT_DELAY_SECONDS);
   // An empty step is no zero while a node's spans are missing.
-  return { stepSeconds, coverage, services: [], series: [...rows.values()].filter((row) => Date.parse(row.start) <= complete && (row.count || !coverage.missing.length)) };
+  return { stepSeconds, coverage, series: [...rows.values()].filter((row) => Date.parse(row.start) <= complete && (row.count || !coverage.missing.length)) };
 }
 
 /** Long ranges, and those whose spans cannot all be read, use the statistics. @param {{service: string, range: import("../time-range.js").Range, marks?: object[]}} props */

@@ -57,8 +57,11 @@ export const Severity = ({ severity }) => html`<${Tag} level=${levelOf(severity)
 /** @param {{onset: string, resolvedAt?: string}} incident */
 export const lasted = ({ onset, resolvedAt }) => span(((resolvedAt ? Date.parse(resolvedAt) : Date.now()) - Date.parse(onset)) / 1000);
 
-/** The one line that says how the mesh is. @param {any} overview @returns {{level: string, title: string}} */
-export function judge({ status, incidents, incidentsOpen, countingLinks }) {
+/**
+ * The one line that says how the mesh is. It is green only if all servers are known to be measured.
+ * @param {any} overview @param {any} servers their coverage, or null @returns {{level: string, title: string}}
+ */
+export function judge({ status, incidents, incidentsOpen, countingLinks }, servers) {
   if (status.self.isolated) return { level: "bad", title: "This host is isolated" };
   if (!status.raft.quorum && status.raft.voters > 0) return { level: "bad", title: "No quorum: changes are blocked" };
   const worst = incidents.find((/** @type {any} */ one) => !one.silenced)?.incident;
@@ -70,8 +73,10 @@ export function judge({ status, incidents, incidentsOpen, countingLinks }) {
   const badLinks = status.links.down + status.links.degraded;
   if (badLinks) return { level: "warn", title: count(badLinks, "link") + (status.links.down ? " down or degraded" : " degraded") };
   if (status.problems.length) return { level: "warn", title: "Attention needed" };
-  if (countingLinks) return { level: "unknown", title: "No open incidents" };
-  return status.complete ? { level: "ok", title: "No open incidents" } : { level: "unknown", title: "Measurements are incomplete" };
+  if (!status.complete && !countingLinks) return { level: "unknown", title: "Measurements are incomplete" };
+  const unmeasured = servers ? servers.total - servers.measured : 0;
+  if (unmeasured) return { level: "unknown", title: `No open incidents, but ${unmeasured} of ${count(servers.total, "server")} ${unmeasured > 1 ? "are" : "is"} not measured` };
+  return { level: servers && !countingLinks ? "ok" : "unknown", title: "No open incidents" };
 }
 
 /** What is broken, why, who is affected and since when. @param {{entry: any}} props an IncidentOverview */

@@ -30,14 +30,17 @@ export function ServiceCharts({ service, range, marks }) {
   return html`<${Refusal} failure=${result.failure} />${result.data ? html`<${SeriesCharts} result=${result} range=${range} marks=${marks} />` : !result.failure && html`<p class="chart-space soft">Loading…</p>`}`;
 }
 
-/** @param {{result: {data: any, earlier: any}, range: Range, marks?: object[]}} props */
-export function SeriesCharts({ result: { data, earlier }, range, marks }) {
+/**
+ * Draws a service's statistics or a dependency's history. The data needs only `series`, `stepSeconds` and `coverage`.
+ * @param {{result: {data: any, earlier: any}, range: Range, marks?: object[], noun?: string}} props
+ */
+export function SeriesCharts({ result: { data, earlier }, range, marks, noun = "Requests" }) {
   const common = { range, marks, step: data.stepSeconds || 60, rows: withIdleSteps(data, range.end), earlier: earlier?.series };
-  const inexact = data.services.find(accuracyMark)?.accuracy;
+  const inexact = [data, ...(data.services ?? [])].find(accuracyMark)?.accuracy;
   const quantile = (/** @type {string} */ label, /** @type {string} */ colour) => ({ label, colour, fill: label === "p95", value: (/** @type {any} */ point) => (point.untimed ? undefined : point[label + "Seconds"]) });
   return html`<div class="pair">
-    <${TimeChart} ...${common} title=${"Requests and errors per second" + (inexact ? ` (${inexact})` : "")} format=${compact} lines=${[
-      { label: "requests", colour: "there", fill: true, value: (/** @type {any} */ point) => point.perSecond },
+    <${TimeChart} ...${common} title=${noun + " and errors per second" + (inexact ? ` (${inexact})` : "")} format=${compact} lines=${[
+      { label: noun.toLowerCase(), colour: "there", fill: true, value: (/** @type {any} */ point) => point.perSecond },
       { label: "errors", colour: "bad", fill: true, value: (/** @type {any} */ point) => (point.perSecond * point.errors) / point.count || 0 }]} />
     <${TimeChart} ...${common} title="Latency" format=${duration} lines=${[quantile("p50", "series1"), quantile("p95", "series2"), quantile("p99", "series9")]} /></div>`;
 }

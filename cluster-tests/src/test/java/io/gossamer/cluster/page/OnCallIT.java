@@ -240,6 +240,9 @@ class OnCallIT extends ClusterTest {
         browser.go(String.valueOf(browser.script(cause)));
         browser.awaitText("#examples", "lock wait " + MARKUP);
         browser.await(".uplot canvas");
+        browser.awaitText("#guilty-calls #edge-errors", "lock wait " + MARKUP);
+        browser.await("#guilty-calls .uplot canvas");
+        assertThat(browser.text("#guilty-calls h2")).isEqualTo("Calls from shop to payments" + MARKUP);
         assertThat(browser.text("#impact")).contains("shop");
         assertThat(browser.text("#chain .is-cause")).contains("payments" + MARKUP);
         assertThat(browser.text("#chain [data-place=shop]")).contains("fail");

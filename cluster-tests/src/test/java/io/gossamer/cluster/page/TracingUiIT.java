@@ -3,20 +3,27 @@ package io.gossamer.cluster.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.bench.traces.TracingTools;
+import io.gossamer.calls.observer.ReportFiles;
 import io.gossamer.cli.demo.SampleService;
+import io.gossamer.cluster.Await;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.Command;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.MeshProcesses;
 import io.gossamer.cluster.Needs;
+import io.gossamer.proto.CallFailures;
+import io.gossamer.proto.CallReport;
+import io.gossamer.topology.CallTotals;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -28,6 +35,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 import zipkin2.Endpoint;
 import zipkin2.Span;
@@ -48,12 +56,17 @@ final class TracingUiIT {
     private LensProxy proxy;
     private Browser browser;
     private String traceId;
+    private Path reports;
+    private long sequence;
 
     @BeforeAll
     void start() throws Exception {
         mesh = new MeshProcesses(ClusterTest.launcher(), Files.createTempDirectory("gossamer-test"));
         Map<String, String> settings = Map.of("api.fanout_timeout", "20s", "tracing.keep.per_minute", "0");
-        first = mesh.add("n1", List.of(), settings).start();
+        Map<String, String> observed = new HashMap<>(settings);
+        reports = Files.createTempDirectory("gossamer-calls");
+        observed.put("calls.directory", reports.toString());
+        first = mesh.add("n1", List.of(), observed).start();
         second = mesh.add("n2", List.of(first.gossipAddress()), settings).start();
         mesh.awaitComplete(300);
         sendLargeTrace();
@@ -80,6 +93,9 @@ final class TracingUiIT {
             if (part != null) {
                 part.close();
             }
+        }
+        if (reports != null) {
+            DaemonProcess.deleteTree(reports);
         }
     }
 
@@ -202,8 +218,133 @@ final class TracingUiIT {
         return outcome.text();
     }
 
+    /** Plays the observer of calls for two seconds. */
+    private void report(List<CallReport.Row> rows) throws IOException {
+        new ReportFiles(reports)
+                .write(CallReport.newBuilder()
+                        .setVersion(ReportFiles.VERSION)
+                        .setStartedMillis(1)
+                        .setSequence(++sequence)
+                        .setAtMillis(System.currentTimeMillis())
+                        .setDurationMillis(2_000)
+                        .setWatchedShare(1)
+                        .addHostAddresses("192.0.2.1")
+                        .addAllRows(rows)
+                        .build());
+    }
+
+    private static CallReport.Row.Builder calls(int succeeded, int failed) {
+        CallTotals totals = new CallTotals();
+        totals.numbers().setProtocol("http").setOpened(1);
+        totals.addSuccesses("POST /charge", succeeded);
+        if (failed > 0) {
+            totals.addFailures(CallFailures.Kind.ERROR, "503", MARKUP, "POST /charge", failed);
+        }
+        totals.latency().add(20_000, succeeded + failed);
+        return CallReport.Row.newBuilder().setPort(80).setCounts(totals.build());
+    }
+
+    private static CallReport.Row toOutside(String name, int succeeded, int failed) {
+        return calls(succeeded, failed)
+                .setClient("127.0.0.1")
+                .setServer("198.51.100.7")
+                .setServerName(name)
+                .build();
+    }
+
+    private void selectArrow(String label) {
+        String arrow = "#service-map .edge[aria-label^='" + label + "']";
+        browser.await(arrow);
+        browser.script(
+                "document.querySelector(arguments[0]).dispatchEvent(new MouseEvent('click', {bubbles: true}))", arrow);
+        browser.awaitText("#edge h3", label);
+    }
+
+    private void awaitOnMap(String name) {
+        Await.until(
+                name + " on the map",
+                60,
+                () -> URI.create(url(first) + "/api/v1/dependencies").toURL().openConnection()
+                                instanceof HttpURLConnection get
+                        && new String(get.getInputStream().readAllBytes(), StandardCharsets.UTF_8).contains(name));
+        browser.visit("about:blank");
+        browser.visit("http://127.0.0.1:" + proxy.port() + "/gossamer/#/services");
+        browser.await("#service-map .edge");
+    }
+
     @Test
     @Order(4)
+    void theMapJoinsSpansAndPacketsAndStaysReadable() throws Exception {
+        report(List.of(
+                toOutside("pay.example", 30, 10),
+                calls(8, 0).setClient("203.0.113.9").setServer("192.0.2.1").build()));
+        awaitOnMap("pay.example");
+        assertThat(browser.attribute("#service-map .edge[aria-label^='outside clients']", "aria-label"))
+                .matches("outside clients → n1:80: 4/s · p95 [\\d.]+ ms, 0% failed");
+        selectArrow("shop → payments");
+        browser.awaitText("#edge-errors", MARKUP);
+        browser.await("#edge-errors a[href*='" + traceId + "']");
+        selectArrow("other programs on n1 → pay.example");
+        browser.awaitText("#edge-errors", "Error 503 for POST /charge");
+        browser.await("#edge .uplot canvas");
+        assertThat(browser.text("#edge")).contains("40 at 20/s", "25%", MARKUP);
+        check("map");
+        assertThat(gossamer("services", "--dependencies"))
+                .containsPattern("n1 +pay.example \\(external\\) +40 +25 %.* 20.0 +packets");
+
+        report(IntStream.range(0, 198)
+                .mapToObj(i -> toOutside("api-" + i + ".example", 100 + i, 0))
+                .toList());
+        awaitOnMap("api-197.example");
+        browser.awaitText("#map-omissions", "of 201 dependencies");
+        assertThat(browser.text("#service-map"))
+                .contains("pay.example", "payments", "api-197.")
+                .doesNotContain("api-3.");
+        assertThat((Long) browser.script("return document.querySelectorAll('#service-map .node').length"))
+                .isLessThan(25);
+        browser.size(390, 664);
+        browser.type("#search", "api-3.");
+        browser.awaitText("#service-map", "api-3.example");
+        assertThat(browser.script("return document.documentElement.scrollWidth <= innerWidth"))
+                .isEqualTo(true);
+        check("large map on a phone");
+        browser.size(1440, 960);
+    }
+
+    /** The daemon sees all servers of this machine, of which the browser's driver is one. */
+    @Test
+    @Order(5)
+    void homeSaysHowManyServersAreMeasuredAndLeadsToTheRemedy(@TempDir Path directory) throws Exception {
+        Map<String, String> settings = Map.of("host.watch", "true", "host.logs.discover", "false");
+        try (DaemonProcess alone =
+                new DaemonProcess(ClusterTest.launcher(), directory, "n3", List.of(), settings).start()) {
+            Await.until(
+                    "its servers",
+                    120,
+                    () -> alone.logText().contains("Started node")
+                            && new String(
+                                            URI.create(url(alone) + "/api/v1/server-coverage")
+                                                    .toURL()
+                                                    .openStream()
+                                                    .readAllBytes(),
+                                            StandardCharsets.UTF_8)
+                                    .contains("no_calls"));
+            browser.visit(url(alone));
+            browser.awaitText("#coverage", "servers measured");
+            browser.awaitText("#verdict", "leader n3");
+            assertThat(browser.text("#coverage")).startsWith("0 of ");
+            assertThat(browser.text("#verdict h1")).doesNotEndWith("No open incidents");
+            assertThat(browser.attribute("#verdict", "data-level")).isNotEqualTo("ok");
+            check("home with unmeasured servers");
+            browser.click("#coverage a");
+            browser.awaitText("#unmeasured", "The calls on its host are not measured.");
+            check("coverage");
+            browser.visit("http://127.0.0.1:" + proxy.port() + "/gossamer/#/");
+        }
+    }
+
+    @Test
+    @Order(6)
     void commandsShowTheSameAndAKilledNodeIsNamed() throws Exception {
         assertThat(gossamer("trace", traceId, "--details"))
                 .contains("4 spans, 2 services, 2 hosts", "✗ payments GET /charge", "█", "http.route = /buy", MARKUP);
