@@ -118,8 +118,9 @@ function Head({ incident, time, entries, onChange }) {
     ${!incident.archived && html`<${Actions} alerts=${alerts} onChange=${onChange} />`}
     ${!titleOf(incident).endsWith(reasonOf(incident)) && (cause?.headline || !(lead.rule === "root_cause" && cause)) && html`<p class="soft wrap">${reasonOf(incident)}</p>`}
     ${incident.firstStep && html`<p class="wrap" id="first-step"><b>First step:</b> ${incident.firstStep}</p>`}
+    ${incident.commands.length > 0 && html`<${Snippet} id="commands" text=${incident.commands.join("\n")} />`}
     <div class="incident-facts"><dl class="answers">
-      ${answer("Cause", cause && (cause.kind === "unknown" ? "unclear" : html`${cause.subject} <span class="badge">${cause.kind}</span>`))}
+      ${answer("Cause", cause && (cause.kind === "unknown" ? "unclear" : html`${cause.subject} <span class="badge">${cause.kind}</span>${cause.mechanism && html` <span class="badge">${cause.mechanism}</span>`}`))}
       ${answer("Users", cause?.loss)}
       ${answer("Affected", html`<${Affected} services=${services.slice(0, 8)} omitted=${services.length - 8} subject=${incident.subject} query=${time} />`)}
       ${answer("Hosts", hosts?.length > 0 && hosts)}

@@ -55,9 +55,9 @@ final class ErrorMessage {
     private static final Pattern PACKAGE =
             Pattern.compile("\\b(?:[a-z]\\w*+\\.){2,10}(?=[A-Z]\\w*(?:Exception|Error))|ERROR: +|FATAL: +");
 
-    /** What web servers and databases add about the request or the session. */
+    /** What web servers and databases add about the request or the session, and the dots with which Laravel aligns its lines. */
     private static final Pattern CONTEXT = Pattern.compile(
-            "\" while reading .*|(\\\\n)?Stack trace:.*| for query .*| at character \\d+|^(\\*\\d+|AH\\d{5}:) |^Aborted connection [^(]*\\((?=.*\\)$)");
+            "\" while reading .*|(\\\\n)?Stack trace:.*| for query .*| at character \\d+| \\.{4,}+(?= )|^(\\*\\d+|AH\\d{5}:) |^Aborted connection [^(]*\\((?=.*\\)$)");
 
     /** Celery's words before a task's exception. */
     private static final Pattern TASK = Pattern.compile("^Task \\S++ raised unexpected: ");
