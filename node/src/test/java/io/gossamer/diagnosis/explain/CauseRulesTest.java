@@ -90,7 +90,9 @@ class CauseRulesTest {
             case "waits-for" -> List.of(waits);
             case "cannot-connect" -> List.of(seen(APP, Kind.UNANSWERED).pointingAt(TO_DB));
             case "failed-calls" ->
-                List.of(seen(APP, Kind.REJECTED).quoting("answers \"read-only\"").pointingAt(TO_DB));
+                List.of(seen(APP, Kind.REJECTED)
+                        .quoting("answers \"read-only\"")
+                        .pointingAt(TO_DB));
             case "name-lookup" -> List.of(unresolved);
             case "quotes-callee" -> List.of(quoted);
             case "send-queue" -> List.of(seen(APP, Kind.BACKED_UP).pointingAt(Entity.endpoint("h1", "h2", 0)));
@@ -102,7 +104,8 @@ class CauseRulesTest {
             case "depends-on" -> List.of(says(DB, "no such column"));
             case "changed" -> List.of(deploy);
             case "platform-state" -> List.of(seen(API, Kind.UNREADY).quoting("shop/api fails its check"));
-            case "bad-link" -> List.of(waits, seen(Entity.link("h1", "h2"), Kind.DEGRADED).quoting("9% loss"));
+            case "bad-link" ->
+                List.of(waits, seen(Entity.link("h1", "h2"), Kind.DEGRADED).quoting("9% loss"));
             case "more-requests" -> List.of(waits, seen(SITE, Kind.SURGE));
             case "noisy-neighbour" -> {
                 facts.add(Entity.instance("h2", "gzip"), Edge.Kind.RUNS_ON, Entity.host("h2"), NOW);
@@ -114,7 +117,8 @@ class CauseRulesTest {
             case "changed-callee" ->
                 List.of(says(APP, "bad reply"), seen(API, Kind.CHANGED).quoting("shop/api was recreated"));
             case "ended-alongside" -> List.of(seen(DNS, Kind.STOPPED));
-            case "unnamed-callee" -> List.of(says(APP, "EOF"), seen(APP, Kind.CALL_FAILS).quoting("EOF"));
+            case "unnamed-callee" ->
+                List.of(says(APP, "EOF"), seen(APP, Kind.CALL_FAILS).quoting("EOF"));
             case "background-wait" -> List.of(waits.measuring(1, 0));
             case "not-sampled" -> List.of(seen(APP, Kind.WAITS).pointingAt(TO_API));
             case "shared-server" -> {
@@ -176,6 +180,7 @@ class CauseRulesTest {
     @Test
     void everyRuleHasACase() {
         assertThat(CASES.lines().map(line -> line.split(" ", 2)[0]))
-                .containsExactlyElementsOf(CauseRules.ALL.stream().map(Rule::name).toList());
+                .containsExactlyElementsOf(
+                        CauseRules.ALL.stream().map(Rule::name).toList());
     }
 }

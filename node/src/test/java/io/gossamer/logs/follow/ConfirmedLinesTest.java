@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.gossamer.daemon.EmbeddedNode;
-import io.gossamer.storage.trace.internal.FollowedLines;
 import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.internal.FollowedLines;
 import io.gossamer.telemetry.TelemetryModule;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,9 @@ class ConfirmedLinesTest {
             node.module(TelemetryModule.class).hostLogs().subscribe(stored::addAll);
             await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(directory.resolve("n1/log-positions")));
 
-            Files.write(file, List.of("{\"msg\":\"paid\",\"status\":200}", "{\"msg\":\"paid\",\"status\":200,\"status\":500}"));
+            Files.write(
+                    file,
+                    List.of("{\"msg\":\"paid\",\"status\":200}", "{\"msg\":\"paid\",\"status\":200,\"status\":500}"));
 
             await().atMost(Duration.ofMinutes(1)).until(() -> stored.size() == 2);
             assertThat(stored)

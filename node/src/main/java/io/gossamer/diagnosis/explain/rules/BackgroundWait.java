@@ -27,7 +27,6 @@ final class BackgroundWait implements Doubt {
                                 && !scene.topology.isTraced(step.from())
                                 && scene.isSampled(step.from()))
                         .findFirst()
-                        .map(step -> 
-                                "nothing is seen to wait for " + step.to().label());
+                        .map(step -> "nothing is seen to wait for " + step.to().label());
     }
 }

@@ -6,7 +6,6 @@ import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Topology;
-import io.gossamer.topology.WorkloadName;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -83,7 +82,8 @@ final class CannotConnect implements EntityRule {
                         && (endpoint.is(Entity.Kind.PRODUCT)
                                 || Topology.accepts(closed.pointsAt().orElseThrow(), endpoint)))
                 .findFirst()
-                .map(closed -> stale(caller, server, endpoint, scene).orElse(Fault.of(server, Mechanism.CLOSED, closed)))
+                .map(closed ->
+                        stale(caller, server, endpoint, scene).orElse(Fault.of(server, Mechanism.CLOSED, closed)))
                 .or(() -> scene.all(server, Kind.STARTED)
                         .filter(start ->
                                 start.onsetMillis() >= pointer.seen().onsetMillis() - CauseThresholds.QUIET_MILLIS)

@@ -44,8 +44,10 @@ final class EndedAlongside implements Review {
                                 (Fault ended) -> ended.culprit().name().startsWith("port "))
                         .thenComparing(ended -> -ended.proof().onsetMillis()))
                 .or(() -> closed(fault, scene))
-                .map(ended -> fault.causedBy(ended.with(
-                        Support.of(fault.convinces() && !fault.is(Mechanism.ERROR) ? fault.support().proof() : Proof.TIMING))));
+                .map(ended -> fault.causedBy(ended.with(Support.of(
+                        fault.convinces() && !fault.is(Mechanism.ERROR)
+                                ? fault.support().proof()
+                                : Proof.TIMING))));
     }
 
     /** Instances of one name count as one program, so the end of one of them shows only as a port that closes. A deploy may move a port too. */

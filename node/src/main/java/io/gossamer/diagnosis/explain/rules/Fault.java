@@ -57,7 +57,8 @@ public record Fault(
     }
 
     Fault refuted() {
-        return with(new Support(Proof.SYMPTOM, List.of(culprit.label() + " has to do with this symptom"), support.doubts()));
+        return with(new Support(
+                Proof.SYMPTOM, List.of(culprit.label() + " has to do with this symptom"), support.doubts()));
     }
 
     Fault blaming(Entity other) {

@@ -30,8 +30,7 @@ final class FitsSymptom implements Doubt {
         return complaint.kind().equals("latency")
                         && fault.is(Mechanism.ERROR, Mechanism.CROWDED)
                         && fault.trail().stream().noneMatch(each -> each.is(Kind.WAITS))
-                ? Optional.of(
-                        "nothing is seen to wait for " + fault.culprit().label())
+                ? Optional.of("nothing is seen to wait for " + fault.culprit().label())
                 : Optional.empty();
     }
 }

@@ -1,7 +1,6 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.topology.Entity;
-import java.util.List;
 import java.util.Optional;
 
 /** Where a site's access log names no upstream, any application behind its server may be its own, or that of another site. */
@@ -38,6 +37,6 @@ final class SharedServer implements Doubt {
                                 > APART_MILLIS_MAX + scene.inquiry.onsetMillis() - scene.inquiry.earliestMillis());
         return ambiguous && apart && !fault.mechanism().isWaiting()
                 ? Optional.of("it did not begin with this site's failures")
-: Optional.empty();
+                : Optional.empty();
     }
 }
