@@ -31,6 +31,12 @@ public record JobEvent(String framework, Stage stage, String id, String task) {
     /** Later releases name the worker in each line. */
     private static final String RQ = TIME + " (?:Worker \\S+: )?";
 
+    /** What a job prints without a line break comes before the worker's next line. */
+    private static final String LARAVEL = "(?: *+|[^\"]{1,200}?  )[\\d-]{10} " + TIME + " ";
+
+    /** The task of the line in which Laravel's worker says that it stops because of a job's time limit. */
+    static final String LARAVELS_WORKER = "Worker";
+
     /** @param markers one of which a line must contain, which spares most lines the pattern */
     private record Format(String framework, List<String> markers, Pattern line) {
         Format(String framework, String markers, String line) {
@@ -43,7 +49,7 @@ public record JobEvent(String framework, Stage stage, String id, String task) {
                     "celery",
                     "Task ",
                     CELERY + "Task " + CELERY_JOB
-                            + " (?<stage>received|succeeded|raised unexpected|raised expected|retry|ignored|reject|INTERNAL ERROR)"),
+                            + " (?<stage>received|succeeded|raised unexpected|raised expected|retry|ignored|reject requeue=False|reject|INTERNAL ERROR)"),
             new Format(
                     "celery",
                     "Hard time limit|Discarding revoked",
@@ -82,9 +88,9 @@ public record JobEvent(String framework, Stage stage, String id, String task) {
                     "\\[[\\d :-]{19}]\\[(?<id>[^]]*+)] (?<stage>Processing|Processed|Failed): ++(?<task>\\S++)"),
             new Format(
                     "laravel",
-                    " RUNNING| DONE| FAIL",
-                    " *+[\\d-]{10} " + TIME
-                            + " (?<id>)(?<task>\\w++\\\\[\\w\\\\@]++) .{0,200}?\\b(?<stage>RUNNING|DONE|FAIL)$"));
+                    " RUNNING| DONE| FAIL|STOPPED Job timed out",
+                    LARAVEL
+                            + "(?<id>)(?:(?=Worker STOPPED)|(?=\\w++\\\\))(?<task>[\\w\\\\@]++) .{0,200}?\\b(?<stage>RUNNING|DONE|FAIL|Job timed out)$"));
 
     /** The events of a log record. Laravel indents its lines, so a shipper may have joined several. */
     static List<JobEvent> in(String record) {

@@ -19,11 +19,18 @@ final class JobLogs {
 
     private final FairCache<String, Job> jobs = new FairCache<>(JOBS_MAX);
 
+    private final FairCache<String, UnnumberedJobs> unnumbered = new FairCache<>(WORKERS_MAX);
+
     /** Those that log more than their failures. At Celery's default level, every logged job would be a failed one. */
     private final Set<String> workers = new HashSet<>();
 
     void addTo(List<LoggedRequest> requests, List<JobEvent> events, String service, String program) {
-        for (JobEvent event : events) {
+        for (JobEvent logged : events) {
+            JobEvent event = logged.framework().equals("laravel") && logged.id().isEmpty()
+                    ? unnumbered
+                            .computeIfAbsent(service, service, UnnumberedJobs::new)
+                            .interpret(logged)
+                    : logged;
             if (event.stage() != JobEvent.Stage.FAILED && workers.size() < WORKERS_MAX) {
                 workers.add(service);
             }

@@ -74,6 +74,34 @@ class JobLogsTest {
     }
 
     @Test
+    void aLaravelJobEndsOnceInEveryWay() {
+        String head = "  2026-01-02 03:04:05 ";
+        String start = head + "App\\A ...... RUNNING";
+        String failure = head + "App\\A .. 1s FAIL";
+        String success = head + "App\\A .. 1s DONE";
+        String timeout = head + "Worker STOPPED Job timed out";
+
+        assertThat(ends(start, timeout)).containsExactly("App\\A FAILED");
+        assertThat(ends(start, failure, timeout)).containsExactly("App\\A FAILED");
+        assertThat(ends(start, failure, success)).containsExactly("App\\A FAILED");
+        assertThat(ends(start, start, failure, success)).containsExactly("App\\A FAILED", "App\\A SUCCEEDED");
+        assertThat(ends(start, "progress" + success)).containsExactly("App\\A SUCCEEDED");
+    }
+
+    private List<String> ends(String... records) {
+        return read(records).stream()
+                .filter(each -> each.matches(".* (FAILED|SUCCEEDED)"))
+                .toList();
+    }
+
+    @Test
+    void aRejectedCeleryJobFailsUnlessItIsQueuedAgain() {
+        String head = "[2026-01-02 03:04:05,678: INFO/MainProcess] Task a.send";
+        assertThat(read(head + "[1] reject requeue=True: busy", head + "[1] reject requeue=False: no"))
+                .containsExactly("a.send DEFERRED", "a.send FAILED");
+    }
+
+    @Test
     void aLineThatOnlyQuotesOneIsNoJob() {
         assertThat(read("Not Found: /Task a[1] received", "2026-01-02 03:04:05 backup ... DONE"))
                 .isEmpty();

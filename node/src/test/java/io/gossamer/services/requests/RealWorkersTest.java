@@ -40,10 +40,10 @@ class RealWorkersTest {
     /** Celery's failures are an exception, a hard and a soft time limit, a killed process and an unknown task. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            celery-5.6  | shop.mail shop.mail | job shop.gone shop.mail shop.mail shop.soft | 5
+            celery-5.6  | shop.mail shop.mail | job shop.gone shop.mail shop.mail shop.mail shop.soft | 4
             rq-2.12     | job jobs.mail       | jobs.gone jobs.mail jobs.mail jobs.mail     | 0
             sidekiq-8.1 | Shop::Mail          | Shop::Gone Shop::Mail Shop::Mail            | 0
-            laravel-13  | App\\Jobs\\Mail     | App\\Jobs\\Mail App\\Jobs\\Mail             | 0
+            laravel-13  | App\\Jobs\\Mail     | App\\Jobs\\Mail App\\Jobs\\Mail             | 1
             """)
     void everyEndOfAJobCountsOnce(String worker, String succeeded, String failed, int deferred) throws IOException {
         JobLogs logs = new JobLogs();
