@@ -44,8 +44,10 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             "(?:(?!curl).){0,1024}?[ '\"](?:-[sSfkLvi]{0,6}+u|--user(?!-))(?:['\"], ?+|[ =])?+";
 
     /** In a URL, these name a secret too. Elsewhere they mostly do not. */
-    private static final String URL_SECRETS = "key|auth|jwt|otp|pass|pw|sid|session|sessionid|session_id|ticket|"
-            + "activation|reset|login|license|client|app|subscription".replaceAll("\\w+", "$0key|$0-key|$0_key");
+    private static final String URL_SECRETS =
+            "key|auth|jwt|otp|pass|pw|sid|session|sessionid|session_id|ticket|oobcode|token_hash|"
+                    + "activation|reset|login|license|client|app|subscription"
+                            .replaceAll("\\w+", "$0key|$0-key|$0_key");
 
     /** Also as HTML, Go's JSON and another URL escape them. */
     private static final List<String> PARAMETER_SEPARATORS =
@@ -93,6 +95,24 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
                     CredentialRule::afterSecretColumn,
                     "(?is)\\s*+\\((?:" + SQL_PLACEHOLDERS + "[^\\[\\]()]{0,256}+]\\s\\[parameters: \\[?+[({]|(?!"
                             + SQL_PLACEHOLDERS + "))" + SQL_ROWS),
+            // Laravel quotes no value, so only the end of its message shows where the row ends.
+            of(
+                    "values ",
+                    "(",
+                    CredentialRule::afterLaravelsColumns,
+                    "\\((?!" + SQL_PLACEHOLDERS + ")([^\\r\\n]{1,1024})\\)\\)"),
+            of(ALL_SECRETS, "`", AFTER_WORD, "` = ((?![?:$`'\"])[^\\s,]++)"),
+            // The values that TypeORM and Rails print after a prepared statement.
+            of(
+                    "values|values ",
+                    "(",
+                    CredentialRule::afterSecretColumn,
+                    "(?i)(?:(?!values).){0,1024}? -- PARAMETERS: \\[((?:[^\\]\"\\r\\n]++|\"(?:[^\"\\\\]++|\\\\.)*+\"?)++)"),
+            of(
+                    ALL_SECRETS + "|password_digest|password_hash",
+                    "\"",
+                    CredentialRule::afterBoundName,
+                    "\", \"((?:[^\"\\\\]++|\\\\.)++)"),
             // How PostgreSQL and MySQL describe a row that they refuse. The first does not name its columns.
             of("failing row contains ", "(", AFTER_WORD, "\\(((?:[^)\\r\\n]++|\\)(?!\\.(?:[\\s\"\\\\]|$)))++)"),
             of(ALL_SECRETS, ")", AFTER_WORD, "\\)=\\(((?:[^)\\r\\n]++|\\)(?! (?:already|is) ))++)"),
@@ -135,10 +155,10 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             of("code", "=", CredentialRule::afterParameter, "=([\\w.~%/+-]{16,}+)"),
             of(URL_SECRETS, "%", CredentialRule::afterParameter, ENCODED_VALUE),
             of(
-                    "/reset|reset-password|reset_password|password-reset",
+                    "/reset|reset-password|reset_password|password-reset|/passwords",
                     "/",
                     AFTER_WORD,
-                    "/(?:\\w{1,19}+/)?+([\\w-]{20,}+)"),
+                    "/(?:\\w{1,19}+/){0,2}+([\\w-]{20}[\\w=%-]*+)"),
             // Headers.
             of("authorization|cookie", ":", AFTER_WORD, ": ?+([^\\r\\n]++)"),
             of(
@@ -234,6 +254,20 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             open--;
         }
         return SECRET_COLUMN.matcher(text).region(Math.max(0, open), close + 1).find() ? end : NOWHERE;
+    }
+
+    private static int afterLaravelsColumns(String text, int start, int end) {
+        return afterSecretColumn(text, start, end) != NOWHERE
+                        && text.substring(Math.max(0, start - COLUMNS_LENGTH_MAX), start)
+                                .contains("SQL: insert ")
+                ? end
+                : NOWHERE;
+    }
+
+    /** In {@code [["name", "value"], ["name", "value"]]}. */
+    private static int afterBoundName(String text, int start, int end) {
+        int name = nameStart(text, start);
+        return text.startsWith("[[\"", name - 3) || text.startsWith("], [\"", name - 5) ? end : NOWHERE;
     }
 
     private static int afterTagName(String text, int start, int end) {

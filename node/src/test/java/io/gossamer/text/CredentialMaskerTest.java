@@ -40,6 +40,14 @@ class CredentialMaskerTest {
                 "/activate?activation_key=§",
                 "GET /accounts/reset/MQ/§/ 200",
                 "GET /reset-password/§?email=a",
+                "GET /passwords/§/edit",
+                "GET /user/reset/12/1798900000/§/login",
+                "/auth/action?mode=resetPassword&oobCode=§&lang=en",
+                "/auth/confirm?token_hash=§&type=recovery",
+                "update `users` set `password` = §, `name` = Bob where `id` = 1",
+                "update `users` set `password` = ?, `name` = ?",
+                "VALUES ($1, $2)  [[\"email\", \"a\"], [\"password_digest\", \"§\"]]",
+                "required fields: [\"password\", \"email\"]",
                 "DETAIL:  Failing row contains (§).",
                 "DETAIL:  Key (api_token)=(§) already exists.",
                 "Duplicate entry '§' for key 'users.users_api_token_unique'",
@@ -59,6 +67,8 @@ class CredentialMaskerTest {
             STATEMENT:  INSERT INTO users (name, password) VALUES (§) RETURNING id | 'bob', 'a)b''c'
             INSERT INTO wp_users(user_pass,user_login) VALUES(§);                  | md5(concat('a', 'b')),'bob'),('c','d'
             (SQL: insert into "users" ("name", "password") values (§))             | Smith, Bob, $2y$12$abc
+            (SQL: insert into `users` (`name`, `password`) values (§)) at a.php    | Bob :), abc
+            INSERT INTO "user"("password") VALUES ($1) -- PARAMETERS: [§] failed   | "a]b"
             INSERT INTO users (password_hash, name) VALUES (§                      | 'cut sho
             [SQL: INSERT INTO users (name, token) VALUES (?, ?)] [parameters: (§)] | 'bob', 'abc'
             """)
