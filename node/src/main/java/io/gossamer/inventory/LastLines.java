@@ -12,6 +12,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The latest log lines of each of many writers, for the pages about them. Give it only records that are already redacted. Thread-safe. */
@@ -28,6 +29,8 @@ public final class LastLines {
 
     /** A line that is an exception, as the last one of Python's tracebacks is. */
     private static final Pattern EXCEPTION = Pattern.compile("[\\w.:$]{1,120}(?:Error|Exception)(?::|$)");
+
+    private static final Pattern BOXED_ERROR = Pattern.compile("In \\S{1,200} line \\d{1,9}:\\s++(?=\\S)");
 
     /** Lines that are this much older than the last one are of another time. */
     private static final long TOGETHER_MILLIS = 60_000;
@@ -52,7 +55,7 @@ public final class LastLines {
 
     /** Of a stack trace it keeps both ends, because Java puts the error first and Python last. */
     public synchronized void add(String writer, LogEntry entry) {
-        String text = Attributes.text(entry.log().getBody()).strip();
+        String text = unboxed(Attributes.text(entry.log().getBody()).strip());
         if (text.isEmpty() || isGoFrame(text)) {
             return;
         }
@@ -72,6 +75,14 @@ public final class LastLines {
         if (lines.size() > WRITERS_MAX) {
             lines.remove(lines.keySet().iterator().next());
         }
+    }
+
+    /** Symfony's console, which Laravel uses, prints where an error arose and then wraps it in an indented box. */
+    private static String unboxed(String record) {
+        Matcher place = BOXED_ERROR.matcher(record);
+        return place.lookingAt()
+                ? Escape.truncate(record.substring(place.end()), 4 * LENGTH_MAX).replaceAll("\\s++", " ")
+                : record;
     }
 
     /** Nearly every line is short, and is kept as it is. */

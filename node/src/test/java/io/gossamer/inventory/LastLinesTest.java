@@ -38,6 +38,21 @@ class LastLinesTest {
     }
 
     @Test
+    void aBoxedErrorIsQuotedInsteadOfItsPlace() {
+        assertThat(log(1, "In Finder.php line 652:\n      \n  The /app/config directory does  \n  not exist.  \n    "))
+                .isEqualTo("; last line: \"The /app/config directory does not exist.\"");
+    }
+
+    @Test
+    void aWorkersNameAndAJobsIdAreNotQuoted() {
+        assertThat(log(
+                        1,
+                        "15:19:19 Worker 85f4305c2e8844eab9b7ad4d339aac10: job 657b0f4e-36e7-4ee5-b453-3671a51d79d9"
+                                + " failed (Work-horse terminated unexpectedly; waitpid returned 9 (signal 9); )"))
+                .startsWith("; last line: \"failed (Work-horse terminated unexpectedly");
+    }
+
+    @Test
     void aLongLineLosesItsHeaderAndKeepsItsReason() {
         assertThat(log(
                         1,
