@@ -58,12 +58,13 @@ public record LokiDeletions(
                 .thenApply(reply -> new HttpReply(204, "text/plain", new byte[0], Map.of()));
     }
 
-    /** A query reads a number in another unit, or with a digit missing, as a time long ago. Here that would delete all earlier lines. */
+    /**
+     * A query reads a number in another unit, or with a digit missing, as a time long ago, and an empty time as none. Here that would
+     * delete more than was meant.
+     */
     private static Optional<Long> time(LokiRequest request, String name) {
-        if (request.parameters()
-                .text(name)
-                .filter(text -> text.matches("\\d{2,9}(\\.\\d*)?|\\d{11,18}"))
-                .isPresent()) {
+        if (request.parameters().all(name).stream()
+                .anyMatch(text -> text.matches("|0\\d++(\\.\\d*)?|\\d{2,9}(\\.\\d*)?|\\d{11,18}"))) {
             throw ApiParameters.invalid(name, "expected Unix seconds with ten digits, or an RFC 3339 time");
         }
         return request.nanos(name);

@@ -257,6 +257,8 @@ class LokiApiTest {
                 "start=1700000000000",
                 "start=1700000000000000",
                 "start=170000000",
+                "start=0170000000",
+                "start=1700000000&end=",
                 "start=1700000000&end=1790000000000")) {
             assertThat(send(delete.apply("?" + range))).startsWith("400").contains("Unix seconds");
         }
