@@ -60,11 +60,18 @@ record DockerContainer(String host, String id, Fields fields) {
 
     /** The beginnings of its image's id and of its configuration's hash. A tool's replicas have no such hash, and share one revision. */
     String revision() {
-        return String.format(
-                Locale.ROOT,
-                "%.7s-%.7s",
-                fields.text("imageId").replace("sha256:", ""),
-                fields.text("config-hash").isEmpty() && !fields.has("tool") ? id : fields.text("config-hash"));
+        return String.format(Locale.ROOT, "%.7s-%.7s", fields.text("imageId").replace("sha256:", ""), configuration());
+    }
+
+    /** Tools other than Compose keep no hash of it. They tag the image with the release, even if its content is the same. */
+    private String configuration() {
+        String hash = fields.text("config-hash");
+        if (!hash.isEmpty()) {
+            return hash;
+        }
+        return fields.has("tool")
+                ? Integer.toHexString(Integer.reverse(fields.text("image").hashCode()))
+                : id;
     }
 
     static Map<String, String> labels(WorkloadId workload) {

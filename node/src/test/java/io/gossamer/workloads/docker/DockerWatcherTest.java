@@ -314,6 +314,15 @@ class DockerWatcherTest {
     }
 
     @Test
+    void aKamalDeployOfTheSameImageUnderANewTagIsAChange() throws Exception {
+        String kamal = "tool: Kamal, config-hash: '', project: blog, service: web, ";
+        alertsWithin(10, container("web1", kamal + "image: 'blog:a'"));
+        alertsWithin(10, container("web2", kamal + "image: 'blog:b', createdMillis: 2"));
+
+        assertThat(changes).map(Change::getSummary).containsExactly("blog/web on h1 was recreated with blog:b");
+    }
+
+    @Test
     void theListSaysThatSwarmsTasksAreLeftOut() throws Exception {
         alertsWithin(10, container("web", "orchestrated: true, swarm: true"));
 
