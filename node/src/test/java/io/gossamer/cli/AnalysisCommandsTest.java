@@ -52,6 +52,16 @@ final class AnalysisCommandsTest {
                             .out())
                     .contains("Alert single_zone: All live nodes are in one zone", "No partial loss"));
             assertThat(new RecordingTerminal()
+                            .run("diagnose", "--service", "zone", "--at", at)
+                            .out())
+                    .as("an alert whose summary has that name")
+                    .contains("Alert single_zone");
+            assertThat(new RecordingTerminal()
+                            .run("diagnose", "--service", "zon", "--at", at)
+                            .out())
+                    .startsWith("There are no spans of zon")
+                    .doesNotContain("Alert");
+            assertThat(new RecordingTerminal()
                             .run("diagnose", "--at", "2020-01-01 10:00", "--at=" + at)
                             .out())
                     .isEqualTo("No measurements for that time and selection.\n");

@@ -179,6 +179,11 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
             SuspectPrinter.print(causes, why, page);
         }
         if (!service.isEmpty()) {
+            // A service that crashed has an alert, but may have no requests in which to find a cause.
+            Pattern named = Pattern.compile("(?<![\\w/.-])" + Pattern.quote(service) + "(?![\\w/-])");
+            reply.getAlertsList().stream()
+                    .filter(named.asPredicate())
+                    .forEach(alert -> page.line(Style.Tone.WARN, "Alert " + alert));
             return;
         }
         reply.getCausesList().forEach(cause -> printCause(cause, page));
