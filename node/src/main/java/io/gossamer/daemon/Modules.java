@@ -272,6 +272,7 @@ final class Modules implements AutoCloseable {
                 alerting.detectors(),
                 telemetry,
                 loggedRequests,
+                program -> hostWatch.pods().lacksLogsOf(program),
                 hostWatch.sockets(),
                 callWindows,
                 traceQuery.queries()));

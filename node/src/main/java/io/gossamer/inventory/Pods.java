@@ -81,6 +81,11 @@ public interface Pods {
         return Optional.empty();
     }
 
+    /** Whether a program is a container's, and the helper that passes on its log is out of action. */
+    default boolean lacksLogsOf(String program) {
+        return false;
+    }
+
     /** Empty unless it is a container's log. May read a file. */
     default Optional<LogWriter> writerOf(String path) {
         return Optional.empty();

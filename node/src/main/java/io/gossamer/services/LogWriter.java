@@ -28,6 +28,14 @@ final class LogWriter {
         lead = mainClient.equals(request.client()) ? Math.min(LEAD_MAX, lead + 1) : lead - 1;
     }
 
+    /** Whether it is a worker that may be finishing jobs without our seeing them. */
+    boolean worksUnseen() {
+        return worker
+                && programs.unread.test(program)
+                && programs.state(program) != Silence.Process.PROCESS_EXITED
+                && programs.state(program) != Silence.Process.PROCESS_FROZEN;
+    }
+
     /** One client may simply have finished, as a crawler does. Many do not leave at once, so an idle server does not explain that. */
     Silence.Process state() {
         if (worker) {

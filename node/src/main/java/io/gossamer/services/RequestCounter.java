@@ -35,6 +35,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -208,6 +209,11 @@ public final class RequestCounter {
                             },
                             uncounted::incrementAndGet);
         }
+    }
+
+    /** A worker is not taken to have stalled while its log cannot be read. The test must not block. */
+    synchronized void useUnreadLogs(Predicate<String> ofProgram) {
+        programs.unread = ofProgram;
     }
 
     public synchronized void addSockets(SocketSample sample) {

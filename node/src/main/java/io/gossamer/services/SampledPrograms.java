@@ -5,6 +5,7 @@ import io.gossamer.proto.SocketSample;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The state of the programs whose logs are counted, from the host's socket samples. Not thread-safe. */
 final class SampledPrograms {
@@ -16,6 +17,9 @@ final class SampledPrograms {
     private SocketSample latest = SocketSample.getDefaultInstance();
     /** The least recently seen first. */
     private final Set<String> established = new LinkedHashSet<>();
+
+    /** Tells whether a program's log cannot be read now. */
+    Predicate<String> unread = program -> false;
 
     void add(SocketSample sample) {
         latest = sample;

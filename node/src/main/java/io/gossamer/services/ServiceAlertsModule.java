@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -96,6 +97,7 @@ public final class ServiceAlertsModule implements NodeModule {
             DetectorRegistry rules,
             TelemetryModule telemetry,
             Topic<List<LoggedRequest>> loggedRequests,
+            Predicate<String> lacksLogs,
             Topic<SocketSample> sockets,
             Topic<CallWindow> calls,
             StoreQueries queries) {
@@ -116,6 +118,7 @@ public final class ServiceAlertsModule implements NodeModule {
         toLeader = membership.relays().declare(ServiceHealthGrpc.getReportServiceHealthMethod());
         loggedRequests.subscribe(counter::addLogged);
         sockets.subscribe(counter::addSockets);
+        counter.useUnreadLogs(lacksLogs);
         callBaselines = new CallBaselineFile(context.dataDirectory());
         calls.subscribe(this::addCalls);
         faultyLinks = new FaultyLinks(membership.directory(), queries, traces -> telemetry.keep(traces, "link"));

@@ -383,7 +383,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
         troubledStep = troubled ? Math.floorDiv(nowMillis, stepMillis) : troubledStep;
         Optional<Silence> earlier = silence;
         silence = traffic.check(processes, nowMillis, unixMillis);
-        if (isWorker() && unfinishedJobs.areOverdue(nowMillis)) {
+        if (isWorker() && unfinishedJobs.areOverdue(nowMillis) && !traffic.worksUnseen()) {
             silence = Optional.of(silence
                     .orElseGet(() -> Silence.newBuilder()
                             .setRequestsPerSecond((float) (1e3 * traffic.volume.rate()))

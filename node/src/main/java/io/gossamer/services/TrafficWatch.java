@@ -159,6 +159,10 @@ final class TrafficWatch {
         blindMillis = nowMillis;
     }
 
+    boolean worksUnseen() {
+        return writer != null && senders.isEmpty() && writer.worksUnseen();
+    }
+
     /** Returns true if a collapse has lasted so long that it is now the usual level. */
     boolean endInterval(long nowMillis, long unixMillis) {
         senders.values().removeIf(sender -> servedMillis - sender.seenMillis > intervalMillis);
@@ -171,6 +175,11 @@ final class TrafficWatch {
             if (sender.check == null) {
                 sender.check = processes.watch(sender.origin, sender.port);
             }
+        }
+        if (worksUnseen()) {
+            markBlind(nowMillis);
+            silence = null;
+            return Optional.empty();
         }
         long silentMillis = nowMillis - Math.max(servedMillis, blindMillis);
         double rate = abruptRate(silentMillis);

@@ -137,6 +137,7 @@ final class DockerWatcher {
                     + ")";
         }
         engineStopped = stopped;
+        pods.setLogsInterrupted(!blindness.isEmpty());
     }
 
     private void update(Fields before) {

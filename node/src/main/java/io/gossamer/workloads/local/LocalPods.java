@@ -75,6 +75,8 @@ public final class LocalPods implements Pods {
 
     private volatile boolean listed;
     private volatile boolean watched;
+
+    private volatile boolean logsInterrupted;
     private volatile boolean apiDown;
 
     /** @param refresh updates it at once, if the platform can, when the log of an unknown container appears */
@@ -331,6 +333,17 @@ public final class LocalPods implements Pods {
             }
             return new LogWriter(service, entry.identity().service(), attributes);
         });
+    }
+
+    public void setLogsInterrupted(boolean now) {
+        logsInterrupted = now;
+    }
+
+    @Override
+    public boolean lacksLogsOf(String program) {
+        return logsInterrupted
+                && byUid.values().stream()
+                        .anyMatch(entry -> entry.identity().service().equals(program));
     }
 
     @Override

@@ -284,8 +284,11 @@ class DockerWatcherTest {
         };
         alertsWithin(10, container("web", "restarts: 0"));
 
+        assertThat(watcher.pods.lacksLogsOf("shop/web")).isFalse();
         assertThat(after.apply(60)).isEmpty();
         assertThat(after.apply(290)).isEmpty();
+        assertThat(watcher.pods.lacksLogsOf("shop/web")).isTrue();
+        assertThat(watcher.pods.lacksLogsOf("nginx")).isFalse();
         assertThat(after.apply(10))
                 .singleElement()
                 .extracting(HostCondition::getSummary)
