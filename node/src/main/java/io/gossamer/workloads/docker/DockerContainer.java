@@ -63,6 +63,17 @@ record DockerContainer(String host, String id, Fields fields) {
         return String.format(Locale.ROOT, "%.7s-%.7s", fields.text("imageId").replace("sha256:", ""), configuration());
     }
 
+    /** Kamal keeps its old containers, and rolls back by starting one. Compose always creates one, so this is 0 for it. */
+    long lastInUseMillis() {
+        if (!fields.has("tool")) {
+            return 0;
+        }
+        return !fields.has("removedMillis")
+                        && (hasProcesses() || fields.text("status").equals("restarting"))
+                ? Long.MAX_VALUE
+                : fields.number("exitMillis");
+    }
+
     /** Tools other than Compose keep no hash of it. They tag the image with the release, even if its content is the same. */
     private String configuration() {
         String hash = fields.text("config-hash");

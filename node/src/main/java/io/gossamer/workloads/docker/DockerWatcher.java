@@ -206,7 +206,7 @@ final class DockerWatcher {
                 .toList();
     }
 
-    /** A workload's newest container says what it should be. Removed ones count, so that it stays the same between {@code down} and {@code up}. */
+    /** A workload's newest container in use says what it should be. Removed ones count, so that it stays the same between {@code down} and {@code up}. */
     private static List<Controller> controllers(List<DockerContainer> containers, List<Pod> present) {
         Map<WorkloadId, Long> live = present.stream()
                 .filter(Pod::isLive)
@@ -216,8 +216,8 @@ final class DockerWatcher {
                 .collect(Collectors.toMap(
                         DockerContainer::workload,
                         each -> each,
-                        BinaryOperator.maxBy(
-                                Comparator.comparingLong(each -> each.fields().number("createdMillis")))))
+                        BinaryOperator.maxBy(Comparator.comparingLong(DockerContainer::lastInUseMillis)
+                                .thenComparingLong(each -> each.fields().number("createdMillis")))))
                 .values()
                 .stream()
                 .map(newest -> new Controller(

@@ -326,6 +326,23 @@ class DockerWatcherTest {
     }
 
     @Test
+    void aRollbackToAnOldContainerIsAChangeThatItsCrashDoesNotUndo() throws Exception {
+        String kamal = "tool: Kamal, config-hash: '', project: blog, service: web, ";
+        String stopped = ", status: exited, exitMillis: NOW, exitPlanned: true";
+        String old = kamal + "image: 'blog:a'";
+        String next = kamal + "image: 'blog:b', imageId: i2, createdMillis: 2";
+        alertsWithin(10, container("web1", old + stopped), container("web2", next));
+        String retired = container("web2", next + stopped);
+        alertsWithin(10, container("web1", old), retired);
+        alertsWithin(10, container("web1", old + ", status: exited, exitMillis: NOW, exitCode: 1"), retired);
+
+        assertThat(changes)
+                .filteredOn(change -> change.getKind().equals("deploy"))
+                .map(Change::getSummary)
+                .containsExactly("blog/web on h1 was recreated with blog:a");
+    }
+
+    @Test
     void theListSaysThatSwarmsTasksAreLeftOut() throws Exception {
         alertsWithin(10, container("web", "orchestrated: true, swarm: true"));
 
