@@ -49,6 +49,10 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
                     + "activation|reset|login|license|client|app|subscription"
                             .replaceAll("\\w+", "$0key|$0-key|$0_key");
 
+    /** A token may follow these in a path. It is not just small letters and hyphens, as a page's name is. */
+    private static final String RESET_PATHS = "/reset|%2freset|/passwords|password-reset|"
+            + "reset|forgot".replaceAll("\\w+", "$0-password|$0_password|$0password");
+
     /** Also as HTML, Go's JSON and another URL escape them. */
     private static final List<String> PARAMETER_SEPARATORS =
             List.of("?", "&", "&amp;", "\\u0026", "%26", "%3f", "%2526", "%253f");
@@ -101,7 +105,8 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
                     "(",
                     CredentialRule::afterLaravelsColumns,
                     "\\((?!" + SQL_PLACEHOLDERS + ")([^\\r\\n]{1,1024})\\)\\)"),
-            of(ALL_SECRETS, "`", AFTER_WORD, "` = ((?![?:$`'\"])[^\\s,]++)"),
+            of(ALL_SECRETS, "`\"", AFTER_WORD, ". = ((?![?:@%`'\"]|[EN]'|\\$\\d++(?!\\w))[^\\s,]++)"),
+            of(ALL_SECRETS, " =`\"", AFTER_WORD, "[`\"]?+ ?= ?[EN]?+'((?:[^'\\\\]++|\\\\.|'')++)"),
             // The values that TypeORM and Rails print after a prepared statement.
             of(
                     "values|values ",
@@ -155,10 +160,10 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
             of("code", "=", CredentialRule::afterParameter, "=([\\w.~%/+-]{16,}+)"),
             of(URL_SECRETS, "%", CredentialRule::afterParameter, ENCODED_VALUE),
             of(
-                    "/reset|reset-password|reset_password|password-reset|/passwords",
-                    "/",
+                    RESET_PATHS,
+                    "/%",
                     AFTER_WORD,
-                    "/(?:\\w{1,19}+/){0,2}+([\\w-]{20}[\\w=%-]*+)"),
+                    "(?:/|%2[fF])(?:\\w{1,19}+(?:/|%2[fF])){0,2}+(?![a-z-]++(?![\\w-]))([\\w-]{20}[\\w=%-]*+)"),
             // Headers.
             of("authorization|cookie", ":", AFTER_WORD, ": ?+([^\\r\\n]++)"),
             of(

@@ -41,6 +41,10 @@ class CredentialMaskerTest {
                 "GET /accounts/reset/MQ/§/ 200",
                 "GET /reset-password/§?email=a",
                 "GET /passwords/§/edit",
+                "GET /resetPassword/§ and /forgot-password/§",
+                "GET /login?next=https%3A%2F%2Fa.example%2Freset-password%2F§&a=1",
+                "GET /docs/reset-password/how-to-reset-your-password",
+                "update \"users\" set \"password\" = $1, \"token\" = '§'",
                 "GET /user/reset/12/1798900000/§/login",
                 "/auth/action?mode=resetPassword&oobCode=§&lang=en",
                 "/auth/confirm?token_hash=§&type=recovery",
@@ -69,6 +73,8 @@ class CredentialMaskerTest {
             (SQL: insert into "users" ("name", "password") values (§))             | Smith, Bob, $2y$12$abc
             (SQL: insert into `users` (`name`, `password`) values (§)) at a.php    | Bob :), abc
             INSERT INTO "user"("password") VALUES ($1) -- PARAMETERS: [§] failed   | "a]b"
+            update "users" set "password" = §, "name" = Bob                        | $2y$12$abc
+            update "users" set "password" = E'§' where id = 1                      | a b''c
             INSERT INTO users (password_hash, name) VALUES (§                      | 'cut sho
             [SQL: INSERT INTO users (name, token) VALUES (?, ?)] [parameters: (§)] | 'bob', 'abc'
             """)
