@@ -32,6 +32,10 @@ public final class LastLines {
 
     private static final Pattern BOXED_ERROR = Pattern.compile("In \\S{1,200} line \\d{1,9}:\\s++(?=\\S)");
 
+    /** As Collision prints it: the class, an empty line, and the message. */
+    private static final Pattern HEADED_ERROR =
+            Pattern.compile("([\\w\\\\]{0,200}(?:Exception|Error)) *+\\n *+\\n  (\\S.*+)");
+
     /** Lines that are this much older than the last one are of another time. */
     private static final long TOGETHER_MILLIS = 60_000;
 
@@ -77,12 +81,19 @@ public final class LastLines {
         }
     }
 
-    /** Symfony's console, which Laravel uses, prints where an error arose and then wraps it in an indented box. */
+    /** Laravel's commands indent an error's message below its class, or wrap it anywhere to fit a box below its place. */
     private static String unboxed(String record) {
+        if (record.indexOf('\n') < 0) {
+            return record;
+        }
         Matcher place = BOXED_ERROR.matcher(record);
-        return place.lookingAt()
-                ? Escape.truncate(record.substring(place.end()), 4 * LENGTH_MAX).replaceAll("\\s++", " ")
-                : record;
+        if (place.lookingAt()) {
+            return Escape.truncate(record.substring(place.end()), 4 * LENGTH_MAX)
+                    .replace("  \n  ", "")
+                    .replaceAll("\\s++", " ");
+        }
+        Matcher headed = HEADED_ERROR.matcher(record);
+        return headed.lookingAt() ? headed.group(1) + ": " + headed.group(2) : record;
     }
 
     /** Nearly every line is short, and is kept as it is. */

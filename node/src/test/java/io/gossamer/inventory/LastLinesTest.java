@@ -39,8 +39,18 @@ class LastLinesTest {
 
     @Test
     void aBoxedErrorIsQuotedInsteadOfItsPlace() {
-        assertThat(log(1, "In Finder.php line 652:\n      \n  The /app/config directory does  \n  not exist.  \n    "))
+        assertThat(
+                        log(
+                                1,
+                                "In Finder.php line 652:\n      \n  The /app/config dir  \n  ectory does  \n   not exist.  \n    "))
                 .isEqualTo("; last line: \"The /app/config directory does not exist.\"");
+    }
+
+    @Test
+    void anErrorsMessageIsQuotedWithTheClassAboveIt() {
+        assertThat(log(1, "   App\\QueryException \n\n  Access denied for user app\n\n  at a.php:825\n    821"))
+                .startsWith("; last line: ")
+                .endsWith("QueryException: Access denied for user app\"");
     }
 
     @Test
