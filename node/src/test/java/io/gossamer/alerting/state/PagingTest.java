@@ -399,15 +399,32 @@ class PagingTest {
 
     @Test
     void aCauseThatHasNoRoomToNameAVictimDoesNotStandForIt() {
-        linkedPair("infra");
+        detect(CAUSE, "infra", true);
+        Map<String, String> links = new HashMap<>();
+        Map<String, Victim> named = new HashMap<>();
+        List<String> sites =
+                Stream.iterate(0, i -> i + 1).limit(60).map(i -> "site " + i).toList();
+        sites.forEach(site -> detections.put(
+                site,
+                new Detection(new Finding(SYMPTOM, site, site, "bad", Map.of("team", "infra"), List.of()), true)));
+        run(1);
+        sites.forEach(
+                site -> links.put(CausePlan.trouble(SYMPTOM, site), alert(CAUSE).getId()));
+        plan(Set.of(), links);
         run(20);
         settleCause(NotificationState.NOTIFICATION_SENT);
-        for (int i = 0; !receivers(SYMPTOM).contains("ops"); i++) {
-            assertThat(i).isLessThan(60);
-            victims =
-                    Map.of(CausePlan.trouble(SYMPTOM, SYMPTOM), new Victim("site " + i, "\u20ac".repeat(500), 0, true));
+        victims = named;
+        int covered = 0;
+        for (String site : sites) {
+            named.put(CausePlan.trouble(SYMPTOM, site), new Victim(site, "\u20ac".repeat(500), 0, true));
             run(1);
+            if (state.view().open(SYMPTOM, site).orElseThrow().getNotificationsList().stream()
+                    .anyMatch(each -> each.getReceiver().equals("ops"))) {
+                break;
+            }
+            covered++;
         }
+        assertThat(covered).as("victims that the cause names").isBetween(1, 59);
         assertThat(alert(CAUSE).getSerializedSize()).isLessThan(ControlLimits.SHIPPED.recordBytesMax() / 4);
     }
 
