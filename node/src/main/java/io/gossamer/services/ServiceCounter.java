@@ -81,6 +81,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private final Set<String> programs = new LinkedHashSet<>(0);
     private final FailingOperations failingOperations = new FailingOperations();
     private final Refusals abandoned = new Refusals();
+    private final Scanners scanners = new Scanners();
     private final Rejections rejections;
     private final UnfinishedJobs unfinishedJobs = new UnfinishedJobs();
     private boolean logsJobs;
@@ -267,12 +268,13 @@ final class ServiceCounter implements ShareEvidence.Counts {
         boolean gaveUp = logged.status() == LoggedRequest.ABANDONED;
         if (logged.status() < 400) {
             abandoned.addSuccess(nowMillis);
+            scanners.addSuccess(logged.agent());
         }
         boolean stray = rejections.isClientsOwn(logged, nowMillis)
                 || (!logged.hasOwnRoute() && (gaveUp || SpanOutcome.isRefusal(logged.status())));
         add(
                 new Request(
-                        (gaveUp || stray) && abandoned.add(nowMillis),
+                        (stray ? !scanners.addRefusal(logged.agent()) : gaveUp) && abandoned.add(nowMillis),
                         stray ? 0 : gaveUp ? REQUEST_TIMEOUT : logged.status(),
                         stray ? OptionalDouble.empty() : logged.millis(),
                         1,
@@ -446,6 +448,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
             return true;
         }
         abandoned.learn(stepMillis * SymptomLimits.STEPS_PER_INTERVAL, isTroubled(nowMillis));
+        scanners.endInterval(isTroubled(nowMillis));
         failingOperations.endInterval(nowMillis - stepMillis * SymptomLimits.STEPS_PER_SLOT * SymptomLimits.SLOTS);
         producedMillis.values().removeIf(millis -> nowMillis - millis > SymptomLimits.AGE_MILLIS_MAX);
         if (steps.sum(Field.COUNT) == 0) {

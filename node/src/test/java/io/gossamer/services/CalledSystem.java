@@ -125,6 +125,22 @@ final class CalledSystem implements Clock {
                 draw(rate), new LoggedRequest(site, program, "GET /", status, OptionalDouble.empty(), "", "")));
     }
 
+    void logs(double rate, String agent, String route, int status) {
+        counter.addLogged(Collections.nCopies(
+                draw(rate),
+                new LoggedRequest(
+                        "shop",
+                        "nginx",
+                        route,
+                        status,
+                        OptionalDouble.empty(),
+                        "10.0.0.1",
+                        agent,
+                        "",
+                        Optional.empty(),
+                        Optional.empty())));
+    }
+
     CalledSystem run(int duration, Consumer<CalledSystem> traffic) {
         for (seconds = WINDOW_SECONDS; seconds <= duration; seconds += WINDOW_SECONDS) {
             elapsedSeconds += WINDOW_SECONDS;

@@ -32,6 +32,7 @@ public final class AccessLogs {
 
     private static final String STATUS = "http.response.status_code";
     private static final String PATH = "url.path";
+    private static final String BETWEEN_QUOTED_FIELDS = "\" \"";
     private static final int SITES_MAX = 500;
 
     /** An older line is a backlog. Some servers date a request by its start, so this exceeds their usual timeouts. */
@@ -104,9 +105,9 @@ public final class AccessLogs {
             if (traced.has(site)) {
                 traced.takeProxyFailure(site, status(attributes), now)
                         .ifPresent(backEnd ->
-                                requests.add(request(site, program, attributes).lostBefore(backEnd)));
+                                requests.add(request(site, program, entry).lostBefore(backEnd)));
             } else {
-                requests.add(request(site, program, attributes));
+                requests.add(request(site, program, entry));
             }
         }
         return requests;
@@ -153,7 +154,15 @@ public final class AccessLogs {
         return logged < 100 || (ending.startsWith("C") && logged >= 400) ? LoggedRequest.ABANDONED : (int) logged;
     }
 
-    private LoggedRequest request(String site, String program, List<KeyValue> attributes) {
+    /** In the combined format and those derived from it, it is the second of the first two quoted fields in a row. */
+    private static String agent(String line) {
+        int start = line.indexOf(BETWEEN_QUOTED_FIELDS) + BETWEEN_QUOTED_FIELDS.length();
+        int end = line.indexOf('"', start);
+        return start < BETWEEN_QUOTED_FIELDS.length() || end < 0 ? "" : line.substring(start, end);
+    }
+
+    private LoggedRequest request(String site, String program, LogEntry entry) {
+        List<KeyValue> attributes = entry.log().getAttributesList();
         if (sites.size() >= SITES_MAX && !sites.containsKey(site)) {
             sites.remove(sites.keySet().iterator().next());
         }
@@ -172,6 +181,9 @@ public final class AccessLogs {
                 status,
                 seconds != null && timed ? OptionalDouble.of(1e3 * seconds.getDoubleValue()) : OptionalDouble.empty(),
                 Attributes.text(attributes, "client.address"),
-                Attributes.text(attributes, "upstream.address"));
+                agent(entry.log().getBody().getStringValue()),
+                Attributes.text(attributes, "upstream.address"),
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -13,6 +13,7 @@ import java.util.OptionalDouble;
  * @param route its method and its folded path, such as {@code GET /issues/{id}}
  * @param millis its duration, if that is logged
  * @param client its address, or empty
+ * @param agent the client's user agent, or empty
  * @param upstream the address to which it was passed on, or empty
  * @param traced the service whose spans count the site's other requests, if this one failed at its proxy
  */
@@ -23,6 +24,7 @@ public record LoggedRequest(
         int status,
         OptionalDouble millis,
         String client,
+        String agent,
         String upstream,
         Optional<JobEvent> job,
         Optional<Origin> traced) {
@@ -52,7 +54,7 @@ public record LoggedRequest(
             String client,
             String upstream,
             Optional<JobEvent> job) {
-        this(service, program, route, status, millis, client, upstream, job, Optional.empty());
+        this(service, program, route, status, millis, client, "", upstream, job, Optional.empty());
     }
 
     /** The same request, counted for a traced service. Its duration and route are not comparable with those of the spans. */
@@ -64,6 +66,7 @@ public record LoggedRequest(
                 status,
                 OptionalDouble.empty(),
                 client,
+                agent,
                 upstream,
                 job,
                 Optional.of(backEnd));

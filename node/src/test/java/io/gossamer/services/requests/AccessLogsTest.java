@@ -10,6 +10,7 @@ import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.text.Routes;
 import io.gossamer.time.Clock;
+import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.common.v1.InstrumentationScope;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import io.opentelemetry.proto.resource.v1.Resource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AccessLogsTest {
     private final Clock clock = new SystemClock();
     private final AccessLogs logs = new AccessLogs(clock);
+    private String line = "";
 
     private List<LoggedRequest> read(String file, String path, int status, Duration age) {
         Resource resource = Origin.of("nginx").resource().toBuilder()
@@ -36,6 +38,7 @@ class AccessLogsTest {
                 new Origin(resource, "", InstrumentationScope.getDefaultInstance(), ""),
                 LogRecord.newBuilder()
                         .setTimeUnixNano(clock.wallNanos() - age.toNanos())
+                        .setBody(AnyValue.newBuilder().setStringValue(line))
                         .addAllAttributes(List.of(
                                 Attributes.of("http.request.method", "GET"),
                                 Attributes.of("url.path", path),
@@ -63,6 +66,20 @@ class AccessLogsTest {
     })
     void foldsPaths(String path, String route) {
         assertThat(route(path, 200)).isEqualTo("GET " + route);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "200 5 \"-\" \"Nikto/2.5\"|Nikto/2.5",
+                "200 5 \"http://a/\" \"Firefox\" \"10.0.0.1\"|Firefox",
+                "200 5 \"-\" \"cut off|''",
+                "200 5|''"
+            })
+    void findsTheUserAgent(String end, String agent) {
+        line = "\"GET / HTTP/1.1\" " + end;
+        assertThat(read("access.log", "/", 200, Duration.ZERO).get(0).agent()).isEqualTo(agent);
     }
 
     @Test
