@@ -2,12 +2,15 @@ package io.gossamer.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.JobReport;
+import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -104,6 +107,21 @@ class RunLauncherTest {
         wrapper.toHandle().destroy();
         wrapper.waitFor();
         assertThat(reports()).containsExactly("slow 1h start", "slow 1h 143");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--", ""})
+    void aFailureIsReportedOnceTheDaemonIsBack(String separator) throws Exception {
+        Files.writeString(home.resolve("job"), "echo started; read line; exit 3");
+        Process wrapper = start("exec sh bin/gossamer run copy --every=1h " + separator + " sh job");
+        assertThat(wrapper.inputReader(UTF_8).readLine()).isEqualTo("started");
+        server.refuse("ReportJob", Status.UNAVAILABLE);
+        wrapper.getOutputStream().close();
+        await().atMost(Duration.ofMinutes(1)).until(() -> reports().size() > 2);
+        server.answer("ReportJob", ChangeReply.getDefaultInstance());
+        assertThat(wrapper.waitFor()).isEqualTo(3);
+        assertThat(wrapper.inputReader(UTF_8).lines()).as("warnings").isEmpty();
+        assertThat(reports()).endsWith("copy 1h 3", "copy 1h 3");
     }
 
     @Test

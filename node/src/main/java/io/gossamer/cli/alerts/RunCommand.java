@@ -1,6 +1,7 @@
 package io.gossamer.cli.alerts;
 
 import io.gossamer.cli.client.MeshClient;
+import io.gossamer.cli.client.StartAdvice;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
@@ -10,8 +11,10 @@ import io.gossamer.proto.JobReport;
 import io.gossamer.proto.JobWatchGrpc;
 import io.gossamer.text.Escape;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
@@ -35,6 +38,11 @@ public final class RunCommand extends Verb {
     private static final int NOT_STARTED = 127;
     /** What a shell returns for a command that SIGTERM ended. */
     private static final int TERMINATED = 143;
+
+    /** Long enough for a daemon to restart. */
+    private static final Duration RETRY_TIME = Duration.ofMinutes(1);
+
+    private static final long RETRY_PAUSE_MILLIS = 1_000;
 
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
@@ -68,6 +76,9 @@ public final class RunCommand extends Verb {
     @Option(names = "--report", hidden = true, description = "Run nothing, and report start or this exit code.")
     String onlyReport = "";
 
+    @Option(names = "--retry-report", hidden = true, description = "Wait for a daemon that does not answer yet.")
+    boolean retry;
+
     private int exitCode;
     private volatile boolean stopped;
 
@@ -83,14 +94,19 @@ public final class RunCommand extends Verb {
             runAndReport();
         } else if (onlyReport.matches("\\d{1,3}")) {
             report(JobReport.newBuilder().setExitCode(Integer.parseInt(onlyReport)));
-        } else {
-            report(JobReport.newBuilder().setEvent(onlyReport));
+        } else if (!expectsDaemon(report(JobReport.newBuilder().setEvent(onlyReport)))) {
+            exitCode = ExitCode.NO_DAEMON.code();
         }
         return ExitCode.OK;
     }
 
+    /** Where no daemon is expected, a job does not wait for one. */
+    private static boolean expectsDaemon(boolean answered) {
+        return answered || StartAdvice.isServiceEnabled();
+    }
+
     private void runAndReport() throws InterruptedException {
-        report(JobReport.newBuilder().setEvent("start"));
+        retry = expectsDaemon(report(JobReport.newBuilder().setEvent("start")));
         CompletableFuture<Process> started = new CompletableFuture<>();
         CompletableFuture<Boolean> reported = new CompletableFuture<>();
         // The hook comes first, because a signal may arrive as soon as the command runs.
@@ -118,8 +134,8 @@ public final class RunCommand extends Verb {
         }
     }
 
-    /** Monitoring must never stop the job, so a failed report is only a warning. */
-    private void report(JobReport.Builder report) {
+    /** Monitoring must never stop the job, so a failed report is only a warning. Returns whether a daemon answered. */
+    private boolean report(JobReport.Builder report) throws InterruptedException {
         report.setName(name)
                 .setEvery(every)
                 .setCron(cron)
@@ -128,11 +144,30 @@ public final class RunCommand extends Verb {
                         timezone.isEmpty() && !cron.isEmpty()
                                 ? CronZone.ofCaller(terminal().environment())
                                 : timezone);
-        try (MeshClient mesh = connection.connect(terminal())) {
-            mesh.call(JobWatchGrpc.getReportJobMethod(), report.build());
-        } catch (CommandException e) {
+        long deadlineNanos = System.nanoTime() + RETRY_TIME.toNanos();
+        Optional<CommandException> failure = send(report.build());
+        while (isUnanswered(failure) && retry && !stopped && System.nanoTime() - deadlineNanos < 0) {
+            Thread.sleep(RETRY_PAUSE_MILLIS);
+            failure = send(report.build());
+        }
+        failure.ifPresent(e -> {
             terminal().err().println("gossamer: failed to report job " + Escape.line(name + ": " + e.getMessage()));
             terminal().err().flush();
+        });
+        return !isUnanswered(failure);
+    }
+
+    private static boolean isUnanswered(Optional<CommandException> failure) {
+        return failure.filter(e -> e.code() == ExitCode.NO_DAEMON || e.code() == ExitCode.TIMED_OUT)
+                .isPresent();
+    }
+
+    private Optional<CommandException> send(JobReport report) {
+        try (MeshClient mesh = connection.connect(terminal())) {
+            mesh.call(JobWatchGrpc.getReportJobMethod(), report);
+            return Optional.empty();
+        } catch (CommandException e) {
+            return Optional.of(e);
         }
     }
 }

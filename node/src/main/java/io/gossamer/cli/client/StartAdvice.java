@@ -18,13 +18,22 @@ public final class StartAdvice {
         return forService(Path.of("/")).orElse(byHand);
     }
 
+    /** Whether this host starts a daemon when it boots. */
+    public static boolean isServiceEnabled() {
+        return isEnabled(Path.of("/"));
+    }
+
+    private static boolean isEnabled(Path root) {
+        return Files.isSymbolicLink(root.resolve("etc/systemd/system/multi-user.target.wants/" + UNIT));
+    }
+
     static Optional<String> forService(Path root) {
         if (Stream.of("etc", "lib", "usr/lib")
                 .noneMatch(directory -> Files.exists(root.resolve(directory + "/systemd/system/" + UNIT)))) {
             return Optional.empty();
         }
         return Optional.of(
-                Files.isSymbolicLink(root.resolve("etc/systemd/system/multi-user.target.wants/" + UNIT))
+                isEnabled(root)
                         ? "start it with `sudo systemctl start gossamer` (`journalctl -u gossamer` says why it stopped)"
                         : "set up the service with `sudo gossamer init --service`");
     }
