@@ -11,7 +11,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Adds up the counts of calls, within fixed limits. Not thread-safe. */
@@ -39,10 +38,6 @@ public final class CallTotals {
         return counts.getFailuresList().stream()
                 .mapToLong(CallFailures::getCount)
                 .sum();
-    }
-
-    public static Optional<CallFailures> commonestFailure(CallCounts counts) {
-        return counts.getFailuresList().stream().max(Comparator.comparingInt(CallFailures::getCount));
     }
 
     /** The plain numbers, which may be changed directly. */

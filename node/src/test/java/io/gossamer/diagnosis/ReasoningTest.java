@@ -98,6 +98,10 @@ class ReasoningTest {
         deploy(3);
         assertThat(explain().getConfidence()).isEqualTo("medium");
         assertThat(explain().getDescription()).endsWith("2.0 was deployed, 3m before the trouble");
+        assertThat(explain().getEvidenceList())
+                .map(CauseSuspect.Evidence::getText)
+                .filteredOn(text -> text.contains("deployed"))
+                .containsExactly("2.0 was deployed, 3m before the trouble.");
         earliest = ONSET - 3 * MINUTE;
         assertThat(explain().getConfidence()).isEqualTo("high");
         assertThat(explain().getSubject()).isEqualTo("puma on h1");

@@ -14,7 +14,6 @@ import java.util.Optional;
 public record DnsMessage(
         int id, boolean isReply, int status, String name, int question, boolean hasAnswers, List<byte[]> addresses) {
     public static final int NO_ERROR = 0;
-    public static final int NO_SUCH_NAME = 3;
 
     private static final int HEADER = 12;
     private static final int LABEL_MAX = 63;

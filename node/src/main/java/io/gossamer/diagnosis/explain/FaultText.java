@@ -273,7 +273,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                         && !fault.mechanism().isHard()
                         && !fault.is(Mechanism.BAD_LINK, Mechanism.RESTARTED)
                         && !fault.mechanism().isWaiting())
-                .map(change -> new Clause(change, withAge(change)));
+                .map(this::stating);
         return Stream.of(changes.map(FaultText::itself), starts, earlier).flatMap(clauses -> clauses);
     }
 
@@ -293,7 +293,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                         scene.all(culprit, Kind.STARTED)
                                 .filter(this::isOutlasted)
                                 .map(this::stating),
-                        scene.lastChange(culprit).map(change -> new Clause(change, withAge(change))).stream(),
+                        scene.lastChange(culprit).map(this::stating).stream(),
                         Stream.of(
                                         scene.all(culprit, Kind.STEP),
                                         fault.trail().stream(),
@@ -321,6 +321,9 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
     }
 
     private Clause stating(Observation fact) {
+        if (fact.is(Kind.CHANGED)) {
+            return new Clause(fact, withAge(fact));
+        }
         return new Clause(
                 fact, fact.isMessage() ? name(fact.entity()) + " reports \"" + fact.quotation() + '"' : sentence(fact));
     }
