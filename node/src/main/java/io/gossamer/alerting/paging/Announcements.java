@@ -44,7 +44,7 @@ public final class Announcements {
     /** Notes the services that an alert's own text names, for as long as no receiver can have got an earlier text. */
     public static void noteOwnVictims(AlertRecord.Builder speaker) {
         if (isUnsent(speaker) && (speaker.hasCause() || speaker.getLateFailuresCount() > 0)) {
-            List<String> named = namedBy(speaker.getCause());
+            List<String> named = namedBy(speaker);
             List<LateFailure> kept = speaker.getLateFailuresList().stream()
                     .filter(entry -> !entry.getText().isEmpty() || named.contains(entry.getVictim()))
                     .toList();
@@ -55,8 +55,13 @@ public final class Announcements {
         }
     }
 
-    private static List<String> namedBy(CauseSuspect cause) {
-        return Stream.concat(Stream.of(cause.getService()), cause.getAffectedServicesList().stream())
+    /** Every message lists the affected services. Only one that describes the cause names the service of that. */
+    private static List<String> namedBy(AlertRecordOrBuilder speaker) {
+        CauseSuspect cause = speaker.getCause();
+        boolean describesCause = speaker.getRule().equals(PagingLimits.INCIDENT_RULE)
+                || !cause.getHeadline().isEmpty();
+        return Stream.concat(
+                        Stream.of(describesCause ? cause.getService() : ""), cause.getAffectedServicesList().stream())
                 .filter(name -> !name.isEmpty())
                 .toList();
     }
@@ -112,8 +117,7 @@ public final class Announcements {
                 .filter(entry -> message.getTransition().equals(Paging.FIRING)
                         && entry.getAddedStateNanos() > toldNanos
                         && !entry.getText().isEmpty()
-                        && (entry.getAddedStateNanos() > 0
-                                || !namedBy(speaker.getCause()).contains(entry.getVictim())))
+                        && (entry.getAddedStateNanos() > 0 || !namedBy(speaker).contains(entry.getVictim())))
                 .map(LateFailure::getText)
                 .toList();
     }

@@ -51,15 +51,16 @@ final class IncidentPlan {
         for (OpenIncident incident : groups.incidents) {
             incident.symptoms.forEach(symptom -> Victims.of(symptom, incident, mesh)
                     .ifPresent(victim -> victims.put(CausePlan.trouble(symptom), victim)));
-            incident.lead.filter(lead -> incident.isOwn()).ifPresent(lead -> mesh.linkedWith(lead)
-                    .forEach(alert -> Victims.ofHost(alert, lead)
-                            .ifPresent(victim -> victims.put(CausePlan.trouble(alert), victim))));
         }
         groups.effects.forEach((flood, outage) -> {
             alerts.links.put(CausePlan.trouble(flood), outage.getId());
             Victims.ofFlood(flood, outage).ifPresent(victim -> victims.put(CausePlan.trouble(flood), victim));
         });
         List<AlertRecord> open = List.copyOf(mesh.control().open().values());
+        open.forEach(alert -> mesh.leadOf(alert)
+                .filter(lead -> lead.getRule().equals(CausePlan.RULE))
+                .flatMap(lead -> Victims.ofHost(alert, lead))
+                .ifPresent(victim -> victims.put(CausePlan.trouble(alert), victim)));
         open.forEach(this::linkWorkload);
         alerts.awaitingLead.forEach(alert -> add(alert, ANALYSIS));
         open.stream()

@@ -102,9 +102,7 @@ final class SymptomGroups {
 
     /** A site that outlived the first one by far has an outage of its own, whatever the analysis says. */
     private List<AlertRecord> explainedBy(Cause cause) {
-        List<AlertRecord> blamed = symptoms.stream()
-                .filter(symptom -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN)
-                .toList();
+        List<AlertRecord> blamed = blamedOn(cause);
         // The first site may have recovered already.
         List<AlertRecord> members = Stream.concat(
                         blamed.stream(),
@@ -116,6 +114,12 @@ final class SymptomGroups {
                 .toList();
         return blamed.stream()
                 .filter(symptom -> !Victims.isLaterOutage(symptom, members, mesh))
+                .toList();
+    }
+
+    private List<AlertRecord> blamedOn(Cause cause) {
+        return symptoms.stream()
+                .filter(symptom -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN)
                 .toList();
     }
 
@@ -356,6 +360,10 @@ final class SymptomGroups {
                 .findFirst();
     }
 
+    private OpenIncident findOrNew(AlertRecord lead) {
+        return find(lead).orElseGet(() -> new OpenIncident(Optional.of(lead)));
+    }
+
     private OpenIncident incident(Optional<AlertRecord> lead) {
         return lead.flatMap(this::find).orElseGet(() -> {
             OpenIncident added = new OpenIncident(lead);
@@ -385,7 +393,7 @@ final class SymptomGroups {
     private void joinWitness(AlertRecord symptom) {
         Witnesses.of(symptom, mesh, findings).stream()
                 .filter(alert -> SymptomAlerts.isFiring(alert) && canLead(alert))
-                .filter(alert -> !Victims.isLaterOutage(symptom, mesh.linkedWith(alert), mesh))
+                .filter(alert -> !isLaterOutage(symptom, findOrNew(alert)))
                 .findFirst()
                 .ifPresent(lead -> assign(symptom, incident(Optional.of(lead))));
     }
@@ -408,8 +416,7 @@ final class SymptomGroups {
                         .orElse(true))
                 .findFirst()
                 .or(() -> opening(SymptomAlerts.service(symptom))
-                        .filter(lead -> !isFailureBesideSlowLink(symptom, lead)
-                                && mayJoin(symptom, find(lead).orElseGet(() -> new OpenIncident(Optional.of(lead)))))
+                        .filter(lead -> !isFailureBesideSlowLink(symptom, lead) && mayJoin(symptom, findOrNew(lead)))
                         .findFirst()
                         .map(lead -> incident(Optional.of(lead))));
         if (connected.isPresent()) {
@@ -421,12 +428,17 @@ final class SymptomGroups {
 
     /** Without a common cause, a flood of errors stands for no outage, and one site not for a later one. */
     private boolean mayJoin(AlertRecord symptom, OpenIncident incident) {
-        List<AlertRecord> members = new ArrayList<>(incident.symptoms);
-        incident.lead.ifPresent(lead -> members.addAll(mesh.linkedWith(lead)));
         return (incident.symptoms.isEmpty()
                         || FloodAlerts.isFlood(symptom)
                         || !incident.symptoms.stream().allMatch(FloodAlerts::isFlood))
-                && !Victims.isLaterOutage(symptom, members, mesh);
+                && !isLaterOutage(symptom, incident);
+    }
+
+    private boolean isLaterOutage(AlertRecord symptom, OpenIncident incident) {
+        List<AlertRecord> members = new ArrayList<>(incident.symptoms);
+        incident.lead.ifPresent(lead -> members.addAll(mesh.linkedWith(lead)));
+        incident.cause.ifPresent(cause -> members.addAll(blamedOn(cause)));
+        return Victims.isLaterOutage(symptom, members, mesh);
     }
 
     /** A link that only slows requests must not hide failures that nothing ties to it. */
