@@ -152,6 +152,7 @@ remove_hosts() {
     for host in "${hosts[@]}"; do
         cp -r "/proc/$(<"$state/hosts/$host")/root/var/log" "$logs/$host"
         kill -KILL "$(<"$state/hosts/$host")"
+        remove_groups "$host"
     done
 }
 

@@ -13,9 +13,10 @@ cli() {
 }
 
 run_gossamer() {
-    local files="-Djavax.net.ssl.trustStore=$state/ca.jks -Dgossamer.evidence.file=$state/mesh/$1.evidence"
+    local files="-Djavax.net.ssl.trustStore=$state/ca.jks -Dgossamer.evidence.file=$state/mesh/$1.evidence" group=()
+    [ ! -e "$state/hosts/$1.confined" ] || group=(GOSSAMER_HOST__CGROUP="$(group_of "$1")")
     # shellcheck disable=SC2046 # a command with its arguments
-    spawn "gossamer-$1" JAVA_HOME="$java_home" GOSSAMER_CDS=off GOSSAMER_CONFIG="$state/mesh/$1.yaml" \
+    spawn "gossamer-$1" JAVA_HOME="$java_home" GOSSAMER_CDS=off GOSSAMER_CONFIG="$state/mesh/$1.yaml" "${group[@]}" \
         GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dos.version=6.8.0 $files" $(gossamer_command) agent
 }
 

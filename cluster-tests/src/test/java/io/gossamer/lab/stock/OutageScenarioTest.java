@@ -75,6 +75,7 @@ class OutageScenarioTest {
     void everyApplicationHasFaultsAndHarmlessEvents() throws IOException {
         List<OutageScenario> all = new ArrayList<>(OutageScenario.readAll(Path.of("stock/scenarios")));
         all.addAll(OutageScenario.readAll(Path.of("stock/first-try")));
+        all.addAll(OutageScenario.readAll(Path.of("stock/host-faults")));
         all.addAll(OutageScenario.readAll(Path.of("stock/ordinary-day-check")));
         all.addAll(OutageScenario.readAll(Path.of("containers/scenarios")));
         for (String system : new File("containers/systems").list()) {
