@@ -20,7 +20,6 @@ import picocli.CommandLine.Command;
             RunVerb.class,
             UpVerb.class,
             ScoreVerb.class,
-            CausesCommand.class,
             OutagesCommand.class,
             ReplayCommand.class,
             WeeksCommand.class,

@@ -53,7 +53,7 @@ final class ShopCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Shop.Fault wanted = CausesCommand.parse(Shop.Fault.values(), fault);
+        Shop.Fault wanted = Shop.Fault.parse(fault);
         List<Duration> phases = List.of(Durations.parse(baseline), Durations.parse(length), Durations.parse(recovery));
         daemons.forEach(Url::http);
         for (String daemon : daemons) {
@@ -65,7 +65,7 @@ final class ShopCommand implements Callable<Integer> {
                         "n" + (host + 1), "127.0.0.1", daemons.get(host).replaceFirst("/$", "")))
                 .toList();
         Narrator narrator = new Narrator(System.out, "");
-        try (Shop shop = new Shop(hosts, List.of(Instance.values()));
+        try (Shop shop = new Shop(hosts);
                 Shoppers shoppers = new Shoppers(shop.address(Instance.FRONTEND), 1)) {
             watch(phases.get(0), shoppers, narrator);
             narrator.injected(fault);

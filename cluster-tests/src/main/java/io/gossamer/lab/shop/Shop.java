@@ -1,17 +1,14 @@
 package io.gossamer.lab.shop;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.opentelemetry.api.logs.Severity;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
@@ -19,11 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Runs some or all of the shop's instances in this process. Requests vary in length, and one payment in 500 fails even when all is well. */
+/** Runs the shop's instances in this process. Requests vary in length, and one payment in 500 fails even when all is well. */
 public final class Shop implements AutoCloseable {
-    /** In the lab, where each host has all ports to itself. */
-    private static final int FIRST_PORT = 8080;
-
     private static final String VERSION = "1.4.0";
     private static final String BAD_VERSION = "1.5.0";
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -39,7 +33,18 @@ public final class Shop implements AutoCloseable {
         /** payments-2 is upgraded to a version that fails most requests. */
         BAD_VERSION,
         /** catalog-2 takes 250 ms longer. */
-        SLOW_REPLICA
+        SLOW_REPLICA;
+
+        /** Finds a fault by its name in lower case with hyphens. */
+        public static Fault parse(String name) {
+            List<String> known = Stream.of(values())
+                    .map(value -> value.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                    .toList();
+            if (!known.contains(name)) {
+                throw new IllegalArgumentException("'" + name + "' is not one of " + String.join(", ", known));
+            }
+            return values()[known.indexOf(name)];
+        }
     }
 
     private final Map<Instance, InetSocketAddress> addresses = new EnumMap<>(Instance.class);
@@ -47,15 +52,11 @@ public final class Shop implements AutoCloseable {
     private @Nullable Database database;
     private volatile Fault fault = Fault.NONE;
 
-    /** If all instances run here they take free ports, and otherwise fixed ones. */
-    public Shop(List<Host> hosts, List<Instance> local) throws IOException {
-        boolean whole = local.size() == Instance.values().length;
+    /** Each instance takes a free port. */
+    public Shop(List<Host> hosts) throws IOException {
         for (Instance instance : Instance.values()) {
-            addresses.put(instance, fixedAddress(instance, hosts));
-        }
-        for (Instance instance : local) {
             Host host = hosts.get(instance.host);
-            InetSocketAddress wanted = whole ? new InetSocketAddress(host.address(), 0) : address(instance);
+            InetSocketAddress wanted = new InetSocketAddress(host.address(), 0);
             if (instance == Instance.DATABASE) {
                 database = new Database(
                         wanted,
@@ -67,12 +68,6 @@ public final class Shop implements AutoCloseable {
                 addresses.put(instance, service.address());
             }
         }
-    }
-
-    static InetSocketAddress fixedAddress(Instance instance, List<Host> hosts) {
-        return new InetSocketAddress(
-                hosts.get(instance.host).address(),
-                FIRST_PORT + List.of(Instance.values()).indexOf(instance));
     }
 
     public InetSocketAddress address(Instance instance) {
@@ -146,22 +141,6 @@ public final class Shop implements AutoCloseable {
         services.forEach(ShopService::close);
         if (database != null) {
             database.close();
-        }
-    }
-
-    /** Arguments: the instances, separated by commas, then NAME,ADDRESS,URL for each host. Each line of input names a {@link Fault}. */
-    public static void main(String[] arguments) throws IOException {
-        List<Host> hosts = Stream.of(arguments)
-                .skip(1)
-                .map(host -> host.split(",", 3))
-                .map(parts -> new Host(parts[0], parts[1], parts[2]))
-                .toList();
-        try (Shop shop = new Shop(
-                hosts, Stream.of(arguments[0].split(",")).map(Instance::valueOf).toList())) {
-            BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8));
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
-                shop.set(Fault.valueOf(line));
-            }
         }
     }
 }

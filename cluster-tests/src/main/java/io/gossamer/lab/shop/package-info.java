@@ -1,4 +1,4 @@
-/** A small shop of instrumented services with faults that can be switched on, and the scenarios that check how Gossamer reports them. */
+/** A small shop of instrumented services with faults that can be switched on. */
 @NullMarked
 package io.gossamer.lab.shop;
 
