@@ -127,7 +127,7 @@ class LifecycleIT extends ClusterTest {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("soak")
     void theLastOfTwoForgetsTheOtherAtAPersonsWord() throws Exception {
         n1 = mesh.add("n1", List.of(), Map.of()).start();
         n2 = mesh.add("n2", List.of(n1.gossipAddress()), Map.of()).start();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The map, linked traces and the service graph's series on three daemons, before and after one of them stops. */
-@Tag("extended")
+@Tag("soak")
 final class ServiceMapIT {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Release 0.4 neither asks to be relieved of its vote nor answers such a request. */
-@Tag("extended")
+@Tag("soak")
 class DeparturesBesideReleaseIT extends ReleaseUpgradeBase {
     DeparturesBesideReleaseIT() {
         super(PreviousRelease.V0_4);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,8 +26,16 @@ class ProtobufCompatibilityIT {
         current = definitions(Jars.current());
     }
 
+    /** The last release passed this test, so it has the definitions of all earlier ones. */
+    @Test
+    void theLastReleasesDefinitionsAreUnchanged() throws Exception {
+        PreviousRelease[] releases = PreviousRelease.values();
+        releasedDefinitionsAreUnchanged(releases[releases.length - 1]);
+    }
+
     @ParameterizedTest
     @EnumSource
+    @Tag("soak")
     void releasedDefinitionsAreUnchanged(PreviousRelease release) throws Exception {
         Set<String> released = definitions(Jars.released(release));
         assertThat(released).hasSizeGreaterThan(1_000);

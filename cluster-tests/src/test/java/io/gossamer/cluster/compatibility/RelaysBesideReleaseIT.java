@@ -35,6 +35,7 @@ import zipkin2.Span;
 import zipkin2.codec.SpanBytesEncoder;
 
 /** Six daemons with TLS and relays, one of them of release 0.2.0. The four in the far zone form one relay group and receive spans. */
+@Tag("soak")
 class RelaysBesideReleaseIT extends ClusterTest {
     private static final List<String> FAR = List.of("f1", "f2", "f3", "f4");
     private static final int MEMBERS = 6;
@@ -44,13 +45,11 @@ class RelaysBesideReleaseIT extends ClusterTest {
     private int rounds;
 
     @Test
-    @Tag("extended")
     void aReleasedMemberIsReachedThroughARelay() throws Exception {
         run("f4");
     }
 
     @Test
-    @Tag("soak")
     void aReleasedLeaderHearsMembersThatUseRelays() throws Exception {
         run("leader");
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A demo that loses a daemon ends with the reason, and leaves only a file with the logs. */
 @NullMarked
-@Tag("extended")
+@Tag("soak")
 class FailedDemoIT {
     @Test
     void theReasonComesLastAndTheLogsAreKept(@TempDir Path work) throws Exception {

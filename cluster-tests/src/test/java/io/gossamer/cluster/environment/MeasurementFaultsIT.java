@@ -178,6 +178,7 @@ class MeasurementFaultsIT {
     }
 
     @Test
+    @Tag("soak")
     void deadNeighboursCostOtherTargetsNoEcho() throws Exception {
         try (Sandbox host = Sandbox.withOwnNetwork(EMPTY_SUBNET + "sysctl -qw net.ipv4.ping_group_range='0 0'")) {
             agent(host, "n1", "", "");

@@ -66,6 +66,7 @@ class OwnAddressIT {
     }
 
     @Test
+    @Tag("soak")
     void hostsWhoseOwnNameIsLoopbackShareOneJoinList() throws IOException {
         try (VirtualNetwork network = new VirtualNetwork("10.88.0.")) {
             List<Sandbox> hosts = new ArrayList<>();

@@ -140,6 +140,7 @@ class HostReplacementIT extends ClusterTest {
     }
 
     @Test
+    @Tag("soak")
     void theFounderAndANodeThatItSeededLeaveAndRejoin() throws Exception {
         List<DaemonProcess> nodes = startMesh(3);
         Cli.ok(nodes.get(0), "token create kept");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A voter is down while the log is purged: the leader survives, and the voter catches up from a snapshot. */
-@Tag("extended")
+@Tag("soak")
 class SnapshotCatchUpIT extends ClusterTest {
     /** Longer than the 24 s for which Ratis keeps each snapshot chunk that it sent. */
     private static final int OUTAGE_SECONDS = 26;
@@ -36,7 +36,6 @@ class SnapshotCatchUpIT extends ClusterTest {
     }
 
     @Test
-    @Tag("soak")
     void largestStateFitsTheShippedHeap() throws Exception {
         DaemonProcess voter = startMeshAndKillAVoter("");
         StateFiller filler = new StateFiller(mesh.running(), voter);

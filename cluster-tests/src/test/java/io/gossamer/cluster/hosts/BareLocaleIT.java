@@ -28,6 +28,7 @@ class BareLocaleIT {
     }
 
     @Test
+    @Tag("soak")
     void aSecretBeyondAsciiInTheEnvironmentStillJoinsTheLastRelease() throws Exception {
         Path released = PreviousRelease.V0_4.home();
         try (IsolatedHost host = new IsolatedHost("curl", "python3")) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real logger, rsyslog, logrotate and journald feed a daemon without privileges, which is stopped and killed meanwhile. */
-@Tag("extended")
+@Tag("soak")
 class HostLogsIT {
     private static final int LINES = 900;
     private static final String CONFIG = """

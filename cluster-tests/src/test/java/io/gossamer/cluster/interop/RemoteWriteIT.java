@@ -118,6 +118,7 @@ class RemoteWriteIT extends ClusterTest {
 
     /** Prometheus rejects a request with a sample that is out of order, and so also most that are repeated. */
     @Test
+    @Tag("soak")
     void concurrentRequestsShareConnectionsAndStayInOrderAcrossRetriesAndACrash() throws Exception {
         Cli.need("prometheus");
         try (PrometheusProcess prometheus = new PrometheusProcess(directory, "{}");

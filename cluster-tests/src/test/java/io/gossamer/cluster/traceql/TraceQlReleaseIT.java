@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A daemon of release 0.2.0 holds a third of the spans: first as a running member, then through the segments that it wrote. */
-@Tag("extended")
+@Tag("soak")
 class TraceQlReleaseIT extends ClusterTest {
     private static final String LOG =
             "{\"resourceLogs\":[{\"scopeLogs\":[{\"logRecords\":[{\"body\":{\"stringValue\":\"old log\"}}]}]}]}";

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What Ratis leaves of its small files when a disk is full: nothing. Real Raft servers on loopback. */
-@Tag("extended")
+@Tag("soak")
 class EmptiedFilesIT extends OnLoopback {
     @Test
     void whileTheProcessLivesTheVoterGoesOnInAHigherTerm() throws Exception {
