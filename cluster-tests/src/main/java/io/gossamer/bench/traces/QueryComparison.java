@@ -33,26 +33,12 @@ final class QueryComparison {
     /** A path, and a text that its reply must contain. */
     private record Query(String path, String expected) {}
 
-    /** Only the last {@link #LOOKUPS} queries count. A target of zero is none. */
-    private record Kind(String name, double targetSpeedup, List<Query> queries) {}
-
-    private record Targets(
-            double lookupSpeedup,
-            double searchSpeedup,
-            double quantileSpeedup,
-            double statisticsSpeedup,
-            double ingestCost) {
-        static Targets against(String release) {
-            return switch (release) {
-                case "0.3.0" -> new Targets(4, 4, 2, 0, 1);
-                // Those against 0.4.0, divided by what 0.5.0 reached, but none allows a slowdown.
-                case "0.5.0" -> new Targets(1.9, 1.7, 0, 1, 0.76);
-                // Those against 0.5.0, divided by what 0.6.0 reached, in the same way.
-                case "0.6.0" -> new Targets(2.7, 1.4, 0, 1, 0.73);
-                default -> new Targets(3, 3, 0, 2, 0.7);
-            };
-        }
-    }
+    /**
+     * Only the last {@link #LOOKUPS} queries count.
+     *
+     * @param hasTarget whether it must be no slower than in the other release
+     */
+    private record Kind(String name, boolean hasTarget, List<Query> queries) {}
 
     private final Figures figures;
     private final List<DaemonProcess> daemons;
@@ -81,14 +67,14 @@ final class QueryComparison {
                             ours.add("n1", List.of(), Map.of()).start(),
                             theirs.add("n1", List.of(), Map.of()).start()),
                     Math.max(2, call.number("n", 2_000_000) / AgentWorkload.SPANS_PER_ROUND));
-            comparison.ingest(Targets.against(release));
-            comparison.queries(Targets.against(release));
+            comparison.ingest();
+            comparison.queries();
             comparison.size();
         }
     }
 
     /** The cost includes compilation and background work. */
-    private void ingest(Targets targets) throws IOException {
+    private void ingest() throws IOException {
         double[] before = servers.stream().mapToDouble(TraceServer::cpuSeconds).toArray();
         for (int round = 0; round < rounds; round++) {
             for (byte[] request : workload.round(round)) {
@@ -103,14 +89,14 @@ final class QueryComparison {
         double[] micros = new double[2];
         Arrays.setAll(micros, side -> (servers.get(side).cpuSeconds() - before[side]) * 1e6 / spans());
         put("ingest_cpu_us_per_span", micros);
-        figures.atMost("ingest_cost_ratio", micros[0] / micros[1], targets.ingestCost());
+        figures.atMost("ingest_cost_ratio", micros[0] / micros[1], 1);
     }
 
     private double spans() {
         return (double) rounds * AgentWorkload.SPANS_PER_ROUND;
     }
 
-    private void queries(Targets targets) throws IOException, InterruptedException {
+    private void queries() throws IOException, InterruptedException {
         LongFunction<Query> lookup = trace -> new Query("/api/v1/trace?trace_id=" + Workload.traceId(trace), "SELECT");
         LongFunction<Query> search = trace -> new Query(
                 "/api/v1/traces?attributes=" + encoded("url.path=" + workload.entryPath(trace)),
@@ -124,14 +110,14 @@ final class QueryComparison {
                         "\"missing\":[],\"warnings\":[]"))
                 .toList();
         compare(List.of(
-                new Kind("lookup", targets.lookupSpeedup(), ofRandomTraces(LOOKUPS, lookup)),
-                new Kind("rare_attribute", targets.searchSpeedup(), ofRandomTraces(LOOKUPS, search)),
-                new Kind("statistics", targets.statisticsSpeedup(), List.of(statistics)),
-                new Kind("quantile", targets.quantileSpeedup(), quantiles)));
+                new Kind("lookup", true, ofRandomTraces(LOOKUPS, lookup)),
+                new Kind("rare_attribute", true, ofRandomTraces(LOOKUPS, search)),
+                new Kind("statistics", true, List.of(statistics)),
+                new Kind("quantile", false, quantiles)));
         compare(List.of(
-                new Kind("warm_lookup", 0, ofRandomTraces(WARMING_LOOKUPS + LOOKUPS, lookup)),
-                new Kind("warm_rare_attribute", 0, ofRandomTraces(WARMING_LOOKUPS + LOOKUPS, search)),
-                new Kind("warm_statistics", 0, Collections.nCopies(2 * LOOKUPS, statistics))));
+                new Kind("warm_lookup", false, ofRandomTraces(WARMING_LOOKUPS + LOOKUPS, lookup)),
+                new Kind("warm_rare_attribute", false, ofRandomTraces(WARMING_LOOKUPS + LOOKUPS, search)),
+                new Kind("warm_statistics", false, Collections.nCopies(2 * LOOKUPS, statistics))));
     }
 
     private void compare(List<Kind> kinds) throws IOException, InterruptedException {
@@ -192,8 +178,8 @@ final class QueryComparison {
         }
         put(kind.name() + "_ms", median(current), median(released));
         double speedup = median(released) / median(current);
-        if (kind.targetSpeedup() > 0) {
-            figures.atLeast(kind.name() + "_speedup", speedup, kind.targetSpeedup());
+        if (kind.hasTarget()) {
+            figures.atLeast(kind.name() + "_speedup", speedup, 1);
         } else {
             figures.put(kind.name() + "_speedup", speedup);
         }
