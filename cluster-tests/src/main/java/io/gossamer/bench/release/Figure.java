@@ -18,7 +18,7 @@ import java.util.function.Function;
  * objects with dots. A value that the benchmark did not report misses its target.
  *
  * @param unit follows the number in the result and in the target, with its leading space if it needs one
- * @param headline its label in the README, if it is shown there
+ * @param headline its sentence in the README, with {@link Headlines#VALUE} for the value, if it is shown there
  */
 record Figure(
         String label,
@@ -74,8 +74,8 @@ record Figure(
                 .map(names -> new Reading(0, names.isEmpty() ? "none" : names)));
     }
 
-    Figure inReadme(String readmeLabel) {
-        return new Figure(label, unit, reader, target, Optional.of(readmeLabel));
+    Figure inReadme(String sentence) {
+        return new Figure(label, unit, reader, target, Optional.of(sentence));
     }
 
     Figure atMost(double limit) {

@@ -6,18 +6,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The README's table of headline figures, which stands between two comments. */
+/**
+ * The README's list of results, which stands between two comments and names no targets. A first try cannot be repeated, so its result
+ * is written by hand, before them.
+ */
 final class Headlines {
     static final String FILE = "README.md";
     static final String BEGIN = "<!-- cluster-tests/bench release writes these figures. -->\n";
     static final String END = "<!-- End of the figures. -->\n";
 
-    /** A first try cannot be repeated, so its rows are written by hand. They lead the table. */
-    private static final String FIRST_TRY = "(docs/benchmarks.md#first-try";
+    /** Stands for the value in a figure's sentence. */
+    static final String VALUE = "{}";
 
     private Headlines() {}
 
-    /** The README with the stored results in place of its table. A part without a result has no rows. */
+    /** The README with the stored results in place of its list. A part without a result is left out. */
     static String replaceIn(String readme, List<Part> parts, ResultStore store) throws IOException {
         int begin = readme.indexOf(BEGIN);
         int end = readme.indexOf(END);
@@ -25,33 +28,24 @@ final class Headlines {
             throw new Refusal(FILE + " lacks the lines that enclose its figures. Restore them, and use --publish:\n"
                     + BEGIN + END);
         }
-        StringBuilder rows = new StringBuilder();
-        readme.substring(begin, end)
-                .lines()
-                .filter(line -> line.contains(FIRST_TRY))
-                .forEach(line -> rows.append(line).append('\n'));
+        StringBuilder items = new StringBuilder();
         List<Stored> shown = new ArrayList<>();
         for (Part part : parts) {
             Optional<Stored> stored = store.latest(part);
             for (Figure figure : part.figures()) {
                 if (stored.isPresent() && figure.headline().isPresent()) {
                     shown.add(stored.get());
-                    rows.append(row(part, figure, stored.get().result()));
+                    items.append(item(part, figure, stored.get().result()));
                 }
             }
         }
-        String origin =
-                shown.isEmpty() ? "" : " All but the first tries were measured on " + FiguresPage.commits(shown) + ".";
-        String block = "\n**Bold** figures miss their target." + origin
-                + "\n\n| Measure | Result | Target |\n|---|---|---|\n" + rows;
-        return readme.substring(0, begin) + BEGIN + block + "\n" + readme.substring(end);
+        String origin = shown.isEmpty() ? "" : "\nThese were measured on " + FiguresPage.commits(shown) + ".\n";
+        return readme.substring(0, begin) + BEGIN + "\n" + items + origin + "\n" + readme.substring(end);
     }
 
-    private static String row(Part part, Figure figure, PartResult result) {
-        String text = figure.text(result.figures());
-        return "| [" + figure.headline().orElseThrow() + "](" + WorkTree.PAGES + FiguresPage.FILE + "#"
-                + FiguresPage.anchor(part) + ") | " + (figure.isMissed(result.figures()) ? "**" + text + "**" : text)
-                + " |"
-                + figure.target().map(target -> " " + target.text()).orElse("") + " |\n";
+    private static String item(Part part, Figure figure, PartResult result) {
+        String link = "[" + figure.text(result.figures()) + "](" + WorkTree.PAGES + FiguresPage.FILE + "#"
+                + FiguresPage.anchor(part) + ")";
+        return "- " + figure.headline().orElseThrow().replace(VALUE, link) + "\n";
     }
 }

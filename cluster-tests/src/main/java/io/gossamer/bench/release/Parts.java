@@ -30,7 +30,7 @@ final class Parts {
 
     static List<Part> all() {
         return List.of(
-                outages("outages", "Outages of stock software", "node,python,spring", (figure, label) -> figure),
+                outages("outages", "Outages of stock software", "node,python,spring", (figure, sentence) -> figure),
                 outages(
                         "unmodified",
                         "Outages of unmodified applications",
@@ -56,7 +56,7 @@ final class Parts {
         return Figure.of(label, key, unit);
     }
 
-    /** @param headline gives a figure its label in the README, which shows only the harder of the two runs */
+    /** @param headline gives a figure its sentence in the README, which shows only the harder of the two runs */
     private static Part outages(
             String name, String title, String applications, BiFunction<Figure, String, Figure> headline) {
         return Part.of(
@@ -71,24 +71,19 @@ final class Parts {
                                                 "faults_right_at_first",
                                                 "faults")
                                         .atLeastShare(9, 10),
-                                "Known outages that paged once and named the cause"),
+                                "In our lab's outages of WordPress, Redmine and Keycloak, which shaped the analysis, {} paged once and named the cause."),
                         share(
                                 "Faults with exactly one page, which named the cause by its last update",
                                 "faults_right_at_last",
                                 "faults"),
                         share("Pages that named the trigger, where there was one", "triggers_named", "triggers")
                                 .all(),
-                        headline.apply(
-                                share(
-                                                "First pages with high confidence that were right",
-                                                "high_confidence_right",
-                                                "high_confidence")
-                                        .atLeastShare(19, 20),
-                                "Their pages that were sure of the cause, and were right"),
+                        share("First pages with high confidence that were right", "high_confidence_right", "high_confidence")
+                                .atLeastShare(19, 20),
                         headline.apply(
                                 share("Harmless events without a page", "harmless_quiet", "harmless")
                                         .all(),
-                                "Known harmless events that paged nobody"),
+                                "Of the harmless events there, {} paged nobody."),
                         names("Scenarios that were wrong at first, or paged although harmless", "missed"),
                         figure("Pages outside the scenarios", "stray_pages", COUNT)
                                 .none(),
@@ -99,7 +94,7 @@ final class Parts {
                                                 "total_longest_seconds",
                                                 SECONDS)
                                         .atMost(25),
-                                "Longest wait for the page when a site was down"),
+                                "When one of those sites was down, the page took at most {}."),
                         figure("Median time to the first page of a partial outage", "partial_median_seconds", SECONDS),
                         figure("Longest time to the first page of a partial outage", "partial_longest_seconds", SECONDS)
                                 .atMost(45),
@@ -238,12 +233,11 @@ final class Parts {
                 ratio("Time of the query, relative to Prometheus", "gossamer_query_ms", "prometheus_query_ms")
                         .atMost(0.5),
                 ratio("Time of the query, relative to VictoriaMetrics", "gossamer_query_ms", "victoria_query_ms")
-                        .atMost(1)
-                        .inReadme("Time of one PromQL query, relative to VictoriaMetrics 1.79"),
+                        .atMost(1),
                 figure("Memory after the load", "gossamer_rss_mb", MEGABYTES),
                 ratio("Memory after the load, relative to Prometheus", "gossamer_rss_mb", "prometheus_rss_mb"),
                 ratio("Memory after the load, relative to VictoriaMetrics", "gossamer_rss_mb", "victoria_rss_mb")
-                        .inReadme("Memory with 100,000 series, relative to VictoriaMetrics 1.79"),
+                        .inReadme("With 100,000 series, a daemon needs {} the memory of VictoriaMetrics 1.79."),
                 figure("Traffic of the query to a node with 20,000 series", "peer_bytes_few_series_later_query", BYTES),
                 ratio(
                                 "Traffic to a node with 120,000 series, relative to that",
@@ -281,8 +275,7 @@ final class Parts {
                 BENCH + "footprint --against " + PREVIOUS + " --seconds 60",
                 14,
                 figure("Memory of an idle non-voter", "current_nonvoter_rss_mb", MEGABYTES)
-                        .atMost(165)
-                        .inReadme("Memory of an idle non-voter, in a mesh of more than five"),
+                        .atMost(165),
                 figure("Memory of an idle non-voter with the small setting", "small_nonvoter_rss_mb", MEGABYTES)
                         .atMost(150),
                 figure("Private memory of an idle non-voter", "current_nonvoter_private_mb", MEGABYTES),
@@ -304,7 +297,7 @@ final class Parts {
                         "released_nonvoter_core_percent",
                         PERCENT),
                 figure("Memory of an idle voter", "current_rss_mb", MEGABYTES)
-                        .inReadme("Memory of an idle voter, which is every daemon in a mesh of three"),
+                        .inReadme("An idle voter, which is every daemon in a mesh of three, needs {} of memory."),
                 figure("Private memory of an idle voter", "current_private_mb", MEGABYTES),
                 figure("Written pages of the class archive, voter", "current_private_archive_mb", MEGABYTES),
                 figure("Heap, voter", "current_private_heap_mb", MEGABYTES),

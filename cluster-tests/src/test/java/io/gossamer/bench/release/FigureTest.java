@@ -74,15 +74,15 @@ class FigureTest {
     }
 
     @Test
-    void theReadmeHasTheRowsThatAReleaseRunWrites() throws IOException {
+    void theReadmeHasTheSentencesThatAReleaseRunWrites() throws IOException {
         List<String> written = Parts.all().stream()
                 .flatMap(part -> part.figures().stream())
                 .flatMap(figure -> figure.headline().stream())
                 .toList();
 
         assertThat(Files.readAllLines(Path.of("../README.md")))
-                .filteredOn(line -> line.startsWith("| [") && line.contains(FiguresPage.FILE + "#"))
-                .map(line -> line.substring("| [".length(), line.indexOf("](")))
+                .filteredOn(line -> line.startsWith("- ") && line.contains(FiguresPage.FILE + "#"))
+                .map(line -> line.substring("- ".length()).replaceFirst("\\[.*?]\\(.*?\\)", Headlines.VALUE))
                 .isEqualTo(written);
     }
 

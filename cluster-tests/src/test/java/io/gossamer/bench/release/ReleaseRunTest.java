@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs shell scripts as parts in a real git repository. Only the machine's CPU counters are scripted. */
 class ReleaseRunTest {
-    private static final String FIRST_TRY = "| [Unseen](docs/benchmarks.md#first-try) | 1 of 2 | |\n";
+
     private static final String COMMIT =
             "git -c user.name=t -c user.email=t@example.org -c commit.gpgsign=false commit -q";
 
@@ -44,7 +44,7 @@ class ReleaseRunTest {
     void createCheckout() throws Exception {
         tree = new WorkTree(Files.createDirectory(directory.resolve("checkout")));
         Files.writeString(
-                readme(), "Before\n" + Headlines.BEGIN + "old table\n" + FIRST_TRY + Headlines.END + "After\n");
+                readme(), "Before\n" + Headlines.BEGIN + "old list\n" + Headlines.END + "After\n");
         shell("git init -q && mkdir -p docs/reference && echo old | tee source > docs/reference/scoreboard.md"
                 + " && git add . && " + COMMIT + " -m first");
         parts = List.of(part("one", "echo raw; echo '{\"seconds\":3}'"), part("two", "echo '{\"seconds\":7}'; exit 1"));
@@ -86,22 +86,24 @@ class ReleaseRunTest {
     void theReadmeGetsTheHeadlineFiguresOfTheMeasuredParts() throws Exception {
         run(false).measure(parts.subList(0, 1), false);
         run(false).publish();
-        assertThat(readme()).content().contains("figures.md#one").doesNotContain("old table", "#two");
+        assertThat(readme()).content().contains("figures.md#one").doesNotContain("old list", "#two");
 
         run(false).measure(parts, false);
 
         assertThat(readme())
                 .content()
-                .startsWith("Before\n")
-                .contains("|---|\n" + FIRST_TRY + "| [Time of one]")
-                .containsOnlyOnce("commit `" + tree.commit("HEAD").substring(0, 8) + "`")
-                .containsOnlyOnce("| [Time of one](docs/reference/figures.md#one) | 3 s | at most 5 s |")
-                .contains("| [Time of two](docs/reference/figures.md#two) | **7 s** | at most 5 s |")
-                .endsWith(Headlines.END + "After\n");
+                .isEqualTo("Before\n" + Headlines.BEGIN + """
 
-        Files.writeString(readme(), "No table");
+                        - Part one took [3 s](docs/reference/figures.md#one).
+                        - Part two took [7 s](docs/reference/figures.md#two).
+
+                        These were measured on commit `%s`.
+
+                        """.formatted(tree.commit("HEAD").substring(0, 8)) + Headlines.END + "After\n");
+
+        Files.writeString(readme(), "No list");
         assertThatThrownBy(() -> run(false).publish()).hasMessageStartingWith("README.md lacks the lines");
-        assertThat(readme()).hasContent("No table");
+        assertThat(readme()).hasContent("No list");
     }
 
     @Test
@@ -378,7 +380,7 @@ class ReleaseRunTest {
                 name,
                 "sh ../" + name + ".sh " + Part.OUTPUT_DIR,
                 1,
-                Figure.of("Time", "seconds", " s").atMost(5).inReadme("Time of " + name));
+                Figure.of("Time", "seconds", " s").atMost(5).inReadme("Part " + name + " took " + Headlines.VALUE + "."));
     }
 
     private ReleaseRun run(boolean trial) throws IOException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An unprivileged user follows the README on two hosts that both run a Compose project, so their bridges have the same addresses. */
+/** An unprivileged user follows the manual on two hosts that both run a Compose project, so their bridges have the same addresses. */
 @NeedsRoot
 @Tag("soak")
 @Timeout(1_200)
@@ -36,25 +36,25 @@ class DockerQuickStartIT {
         Assumptions.assumeTrue(SystemdHost.isSupported(), "the machine has version 1 control groups");
         Needs.that(SystemdHost.hasTools(), "runc, debootstrap and micromamba are installed");
         Needs.that(Files.exists(TracingTools.JAVA_AGENT), "cluster-tests/tracing-tools has been run");
-        List<String> readme = QuickStart.commands("README.md", "## Run it on your hosts");
+        List<String> steps = QuickStart.withoutRoot();
         Path tarball = packDistribution(work);
         try (DockerHost one = DockerHost.boot(ClusterTest.checkout(), work.resolve("web-1"), 1);
                 DockerHost two = DockerHost.boot(ClusterTest.checkout(), work.resolve("web-2"), 2)) {
             one.link(two);
-            SystemdHost first = install(one, tarball, readme.get(0));
-            SystemdHost second = install(two, tarball, readme.get(0));
+            SystemdHost first = install(one, tarball, steps.get(0));
+            SystemdHost second = install(two, tarball, steps.get(0));
             first.receivePages();
 
-            String printed = start(first, readme.get(1));
+            String printed = start(first, steps.get(1));
             assertThat(printed).contains("This node's address is 10.77.0.1, on the default route.");
             assertThat(start(second, QuickStart.joinLine(printed))).contains("This node's address is 10.77.0.2");
             second.await(WAIT_SECONDS, asUser("gossamer status"), "2/2 alive", "all 2 links up");
 
-            second.sh(asUser(readme.get(2)));
-            first.await(WAIT_SECONDS, asUser(readme.get(3)), "shop");
+            second.sh(asUser(steps.get(2)));
+            first.await(WAIT_SECONDS, asUser(steps.get(3)), "shop");
 
-            second.sh(asUser(readme.get(4).replace(QuickStart.WEBHOOK_IN_README, SystemdHost.WEBHOOK)));
-            second.sh(asUser(readme.get(5)));
+            second.sh(asUser(steps.get(4).replace(QuickStart.WEBHOOK_IN_MANUAL, SystemdHost.WEBHOOK)));
+            second.sh(asUser(steps.get(5)));
             first.await(WAIT_SECONDS, "cat /srv/pages/got/*", "firing");
         }
     }

@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Types the commands of the README and the tour on three hosts, as an unprivileged user. Only the webhook's URL is changed. */
+/** Types the commands of the installation without root and of the tour on three hosts. Only the webhook's URL is changed. */
 final class QuickStart implements AutoCloseable {
-    static final String WEBHOOK_IN_README = "https://hooks.example.org/gossamer";
+    static final String WEBHOOK_IN_MANUAL = "https://hooks.example.org/gossamer";
 
     private static final int WAIT_SECONDS = 180;
     private static final Map<String, String> ENVIRONMENT =
@@ -26,7 +26,7 @@ final class QuickStart implements AutoCloseable {
 
     private final VirtualNetwork network = new VirtualNetwork("10.88.0.");
     private final List<Sandbox> hosts = new ArrayList<>();
-    private final List<String> readme = commands("README.md", "## Run it on your hosts");
+    private final List<String> steps = withoutRoot();
     private final String path;
 
     /** {@code setup} runs as root on each host, and {@code install} then runs as the user and sets PATH. */
@@ -48,7 +48,7 @@ final class QuickStart implements AutoCloseable {
         path = "PATH=" + found.substring(found.lastIndexOf('\n') + 1) + "; ";
     }
 
-    /** A script that puts the README's application and the OpenTelemetry agent into a directory. */
+    /** A script that puts the manual's application and the OpenTelemetry agent into a directory. */
     static String installShop(Path jdk, Path home) {
         String main = PlainApplication.class.getName();
         return """
@@ -71,6 +71,10 @@ final class QuickStart implements AutoCloseable {
                 .orElseThrow();
     }
 
+    static List<String> withoutRoot() throws IOException {
+        return commands("docs/install.md", "## Run without root");
+    }
+
     /** The lines of the shell blocks in a section, without comments. */
     static List<String> commands(String file, String heading) throws IOException {
         String text = Files.readString(ClusterTest.checkout().resolve(file));
@@ -83,11 +87,11 @@ final class QuickStart implements AutoCloseable {
                 .toList();
     }
 
-    void followReadme() throws IOException {
-        assertThat(readme.size() + 2)
+    void followInstallation() throws IOException {
+        assertThat(steps.size() + 2)
                 .as("commands, with the join line on two hosts")
                 .isLessThanOrEqualTo(8);
-        start(0, readme.get(1));
+        start(0, steps.get(1));
         hosts.get(0).awaitLog("agent", "Started node", WAIT_SECONDS);
         String joinLine = joinLine(hosts.get(0).log("agent"));
         start(1, joinLine);
@@ -95,11 +99,11 @@ final class QuickStart implements AutoCloseable {
         awaitOutput(0, "gossamer status", "voters 3/3");
         assertThat(attempt(2, "gossamer security").text()).contains("enforced");
 
-        succeed(hosts.get(1), path + readme.get(2));
-        awaitOutput(0, readme.get(3), "shop");
+        succeed(hosts.get(1), path + steps.get(2));
+        awaitOutput(0, steps.get(3), "shop");
 
-        succeed(hosts.get(0), path + readme.get(4).replace(WEBHOOK_IN_README, network.webhookUrl()));
-        succeed(hosts.get(0), path + readme.get(5));
+        succeed(hosts.get(0), path + steps.get(4).replace(WEBHOOK_IN_MANUAL, network.webhookUrl()));
+        succeed(hosts.get(0), path + steps.get(5));
         network.awaitWebhook("firing");
     }
 

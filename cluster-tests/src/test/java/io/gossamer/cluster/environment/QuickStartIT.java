@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The README and the tour work as written, from each kind of download. */
+/** The installation without root and the tour work as written, from each kind of download. */
 @NeedsRoot
 @Tag("extended")
 class QuickStartIT {
@@ -16,10 +16,9 @@ class QuickStartIT {
         PackagesIT.needPackages();
         Path tarball = Packages.TARBALL.in(ClusterTest.checkout());
 
-        String install =
-                QuickStart.commands("README.md", "## Run it on your hosts").get(0);
+        String install = QuickStart.withoutRoot().get(0);
         try (QuickStart user = new QuickStart("install -m 644 '" + tarball + "' /mnt/home", install)) {
-            user.followReadme();
+            user.followInstallation();
             user.followTour();
             user.killAHostAndAwaitThePage();
         }
@@ -46,7 +45,7 @@ class QuickStartIT {
                 export PATH=$PWD/gossamer:$PATH
                 MAVEN_OPTS=-Duser.home=/mnt/home gossamer version""";
         try (QuickStart user = new QuickStart(setup, install)) {
-            user.followReadme();
+            user.followInstallation();
             user.killAHostAndAwaitThePage();
         }
     }
