@@ -78,7 +78,10 @@ final class Parts {
                                 "faults"),
                         share("Pages that named the trigger, where there was one", "triggers_named", "triggers")
                                 .all(),
-                        share("First pages with high confidence that were right", "high_confidence_right", "high_confidence")
+                        share(
+                                        "First pages with high confidence that were right",
+                                        "high_confidence_right",
+                                        "high_confidence")
                                 .atLeastShare(19, 20),
                         headline.apply(
                                 share("Harmless events without a page", "harmless_quiet", "harmless")

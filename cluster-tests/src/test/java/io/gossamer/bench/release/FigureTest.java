@@ -81,7 +81,7 @@ class FigureTest {
                 .toList();
 
         assertThat(Files.readAllLines(Path.of("../README.md")))
-                .filteredOn(line -> line.startsWith("- ") && line.contains(FiguresPage.FILE + "#"))
+                .filteredOn(line -> line.startsWith("- ") && line.contains("/" + FiguresPage.FILE + "#"))
                 .map(line -> line.substring("- ".length()).replaceFirst("\\[.*?]\\(.*?\\)", Headlines.VALUE))
                 .isEqualTo(written);
     }

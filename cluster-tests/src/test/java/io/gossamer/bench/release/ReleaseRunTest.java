@@ -43,8 +43,7 @@ class ReleaseRunTest {
     @BeforeEach
     void createCheckout() throws Exception {
         tree = new WorkTree(Files.createDirectory(directory.resolve("checkout")));
-        Files.writeString(
-                readme(), "Before\n" + Headlines.BEGIN + "old list\n" + Headlines.END + "After\n");
+        Files.writeString(readme(), "Before\n" + Headlines.BEGIN + "old list\n" + Headlines.END + "After\n");
         shell("git init -q && mkdir -p docs/reference && echo old | tee source > docs/reference/scoreboard.md"
                 + " && git add . && " + COMMIT + " -m first");
         parts = List.of(part("one", "echo raw; echo '{\"seconds\":3}'"), part("two", "echo '{\"seconds\":7}'; exit 1"));
@@ -92,7 +91,8 @@ class ReleaseRunTest {
 
         assertThat(readme())
                 .content()
-                .isEqualTo("Before\n" + Headlines.BEGIN + """
+                .isEqualTo("Before\n" + Headlines.BEGIN
+                        + """
 
                         - Part one took [3 s](docs/reference/figures.md#one).
                         - Part two took [7 s](docs/reference/figures.md#two).
@@ -380,7 +380,9 @@ class ReleaseRunTest {
                 name,
                 "sh ../" + name + ".sh " + Part.OUTPUT_DIR,
                 1,
-                Figure.of("Time", "seconds", " s").atMost(5).inReadme("Part " + name + " took " + Headlines.VALUE + "."));
+                Figure.of("Time", "seconds", " s")
+                        .atMost(5)
+                        .inReadme("Part " + name + " took " + Headlines.VALUE + "."));
     }
 
     private ReleaseRun run(boolean trial) throws IOException {
