@@ -47,8 +47,12 @@ final class Alerts {
                             gone,
                             alert.getDetails().getJobs() && symptom.isPresent() && !gone,
                             symptom.filter(Symptom::entry).isPresent(),
-                            (symptom.filter(each -> each.share() < 1).isPresent() ? "few" : "no")
-                                    + (alert.getDetails().getJobs() ? " jobs are finished" : " requests are served"));
+                            !alert.getDetails().getLostCalls().isEmpty()
+                                    ? alert.getDetails().getLostCalls()
+                                    : (symptom.filter(each -> each.share() < 1).isPresent() ? "few" : "no")
+                                            + (alert.getDetails().getJobs()
+                                                    ? " jobs are finished"
+                                                    : " requests are served"));
                 })
                 .toList();
     }

@@ -17,6 +17,8 @@ public record Edge(Entity from, Kind kind, Entity to, long lastMillis) {
         CALLS,
         /** From a service to a caller at which its calls are seen to be in trouble. The search for a cause begins there too. */
         MEASURED_AT,
+        /** From a service to the endpoint at which those calls are in trouble. */
+        CALLED_AT,
         /** From an address or a name, as an endpoint without a port, to a host or a container. Also from a dependency to its endpoint or product. */
         RESOLVES_TO
     }

@@ -26,6 +26,8 @@ public record Observation(
         LOST,
         /** A host's connections have been sampled often enough to tell who waits. */
         SAMPLED,
+        /** Measured calls are known to be this instance's. */
+        MEASURED,
         /** A service's single requests can be followed. */
         TRACED,
         /** An instance no longer listens anywhere. */

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +44,7 @@ public final class Topology {
     private final Map<Entity, List<Observation>> observed = new LinkedHashMap<>();
     private final Map<Entity, List<Entity>> callees = new HashMap<>();
 
+    private final Map<Entity, Set<Entity>> measuredCallees = new HashMap<>();
     private final Map<Entity, List<Entity>> aliases = new HashMap<>();
 
     public Topology(Facts facts) {
@@ -106,7 +108,7 @@ public final class Topology {
                             .add(edge);
                 }
             }
-        } else if (from.isService() && edge.kind() != Edge.Kind.MEASURED_AT) {
+        } else if (from.isService() && edge.kind() != Edge.Kind.MEASURED_AT && edge.kind() != Edge.Kind.CALLED_AT) {
             serviceAddresses.addService(from.name());
         }
     }
@@ -457,13 +459,40 @@ public final class Topology {
             Stream<Entity> known = Stream.concat(Stream.of(caller), servicesOf(caller).stream())
                     .flatMap(this::resolvedCalls);
             Stream<Entity> likely = resolvedCalls(Entity.host(caller.node()))
-                    .filter(callee -> caller.is(Entity.Kind.INSTANCE) && mayCall(caller, callee));
+                    .filter(callee -> caller.is(Entity.Kind.INSTANCE)
+                            && mayCall(caller, callee)
+                            && !isCalledOnlyByOthers(callee, caller));
             List<Entity> seen = Stream.concat(known, likely)
                     .filter(callee -> !callee.equals(caller))
                     .distinct()
                     .toList();
             return seen.isEmpty() ? likelyInNamespace(caller) : seen;
         });
+    }
+
+    /** Whether measured calls show other programs of the caller's host to use a callee, and the caller to use only others. */
+    public boolean isCalledOnlyByOthers(Entity callee, Entity caller) {
+        Set<Entity> own = measuredCalleesOf(caller);
+        return !own.isEmpty()
+                && !own.contains(callee)
+                && instancesOn(caller.node()).stream()
+                        .anyMatch(other -> measuredCalleesOf(other).contains(callee));
+    }
+
+    private Set<Entity> measuredCalleesOf(Entity caller) {
+        return measuredCallees.computeIfAbsent(
+                caller,
+                first -> about(caller).stream().anyMatch(seen -> seen.is(Observation.Kind.MEASURED))
+                        ? resolvedCalls(caller).collect(Collectors.toSet())
+                        : Set.of());
+    }
+
+    /** What the callers at which a service's trouble is measured were calling. */
+    public List<Entity> calledAs(Entity service) {
+        return ends(Entity.service(service.name()), Edge.Kind.CALLED_AT).stream()
+                .flatMap(endpoint -> resolve(endpoint).stream())
+                .distinct()
+                .toList();
     }
 
     /** A connection that ends with a reset, as HAProxy's do, leaves no trace. A small namespace is taken to be one application. */

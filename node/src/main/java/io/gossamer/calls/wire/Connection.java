@@ -32,6 +32,10 @@ final class Connection {
     private final long startMicros;
     private Endpoint client;
     private Endpoint server;
+
+    /** An address can have many names. This is the one in the connection's handshake, or else the latest when it began. */
+    private String serverName = "";
+
     private @Nullable Endpoint backend;
     private CallReport.@Nullable Owner owner;
     private State state;
@@ -87,6 +91,7 @@ final class Connection {
         if (!otherServer.equals(server)) {
             backend = fromClient ? otherServer : backend == null ? server : backend;
             server = fromClient ? server : otherServer;
+            serverName = fromClient ? serverName : "";
         }
         if (!fromClient) {
             client = packet.destination();
@@ -306,13 +311,18 @@ final class Connection {
     void nameServer(String name) {
         if (table.rows.isNear(client.address()) && !table.host.hasAddress(server.address())) {
             table.servers.name(server.address(), name);
+            serverName = table.servers.nameOf(server.address());
+            row = null;
         }
     }
 
     CallTotals row(long nowMicros) {
         if (row == null || rowWindow != table.rows.window()) {
             rowWindow = table.rows.window();
-            row = table.rows.of(client.address(), presentOwner(nowMicros), server, backend, nowMicros);
+            if (serverName.isEmpty() && !table.host.hasAddress(server.address())) {
+                serverName = table.servers.nameOf(server.address());
+            }
+            row = table.rows.of(client.address(), presentOwner(nowMicros), server, serverName, backend, nowMicros);
         }
         return row;
     }

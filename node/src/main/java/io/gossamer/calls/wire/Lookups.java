@@ -116,7 +116,7 @@ final class Lookups {
     }
 
     private CallTotals row(Lookup lookup) {
-        CallTotals row = rows.of(lookup.client, null, lookup.server, null, lookup.micros);
+        CallTotals row = rows.of(lookup.client, null, lookup.server, "", null, lookup.micros);
         row.numbers().setProtocol("dns");
         return row;
     }

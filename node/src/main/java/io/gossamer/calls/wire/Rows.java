@@ -14,11 +14,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The counts of the present window, by client and server. */
 final class Rows {
-    /** @param client null for all that have no row of their own */
+    /**
+     * @param client null for all that have no row of their own
+     * @param serverName empty for the name that the server's address has when the window ends
+     */
     private record Key(
             @Nullable HostAddress client,
             CallReport.@Nullable Owner owner,
             Endpoint server,
+            String serverName,
             @Nullable Endpoint backend) {
         // The message's own methods would load protobuf's descriptors.
         @Override
@@ -26,6 +30,7 @@ final class Rows {
             return object instanceof Key other
                     && Objects.equals(client, other.client)
                     && server.equals(other.server)
+                    && serverName.equals(other.serverName)
                     && Objects.equals(backend, other.backend)
                     && (owner == null || other.owner == null
                             ? (owner == null) == (other.owner == null)
@@ -41,6 +46,7 @@ final class Rows {
         @Override
         public int hashCode() {
             return 31 * (31 * Objects.hashCode(client) + server.hashCode())
+                    + serverName.hashCode()
                     + Objects.hashCode(backend)
                     + (owner == null ? 0 : Long.hashCode(owner.getInode()));
         }
@@ -97,11 +103,12 @@ final class Rows {
             HostAddress client,
             CallReport.@Nullable Owner owner,
             Endpoint server,
+            String serverName,
             @Nullable Endpoint backend,
             long nowMicros) {
         Servers.Server known = servers.find(server);
         boolean named = isNear(client) || (known != null && known.admits(client, nowMicros));
-        Key key = new Key(named ? client : null, owner, server, backend);
+        Key key = new Key(named ? client : null, owner, server, serverName, backend);
         if (rows.size() >= WireLimits.DETAILED_ROWS_MAX && !rows.containsKey(key)) {
             // A client that loses its own row would seem to have stopped calling.
             incomplete |= named && !host.hasAddress(client);
@@ -109,6 +116,7 @@ final class Rows {
                     host.hasAddress(client) ? client : null,
                     owner == null ? null : owner.toBuilder().clearInode().build(),
                     server,
+                    "",
                     backend);
         }
         CallTotals row = rows.get(key);
@@ -145,7 +153,10 @@ final class Rows {
                     .setClient(key.client() == null ? "" : text(key.client()))
                     .setServer(text(key.server().address()))
                     .setPort(key.server().port())
-                    .setServerName(servers.nameOf(key.server().address()))
+                    .setServerName(
+                            key.serverName().isEmpty()
+                                    ? servers.nameOf(key.server().address())
+                                    : key.serverName())
                     .setUnknownFields(asCounts(totals));
             if (key.owner() != null) {
                 row.setOwner(key.owner());

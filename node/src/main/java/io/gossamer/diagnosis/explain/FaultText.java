@@ -390,6 +390,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case RESENDS -> name + " keeps having to send packets again";
             case LOGS -> "the log of " + name + " is read";
             case SERVER_ERRORS -> name + " answers with server errors";
+            case MEASURED -> "the calls of " + name + " are measured";
             case TRACED -> name + " sends spans";
             case SAMPLED -> "the connections of " + name + " were sampled";
             case STOPPED ->

@@ -81,7 +81,9 @@ public final class Phrases {
         int reason = clause.indexOf(": ") + 2;
         int addition = clause.lastIndexOf(", ", lengthMax);
         if (addition > lengthMax / 2 && clause.indexOf('"') < 0) {
-            return clause.substring(0, addition);
+            // Half of a contrast is no reason.
+            boolean contrast = clause.startsWith(", but ", addition) && reason > 1 && reason < addition;
+            return clause.substring(0, contrast ? reason - 2 : addition);
         }
         return reason > 1 && lengthMax - reason >= QUOTATION_MIN / 3 && clause.lastIndexOf('"', reason) < 0
                 ? clause.substring(0, reason)

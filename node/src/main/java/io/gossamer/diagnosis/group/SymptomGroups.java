@@ -404,6 +404,9 @@ final class SymptomGroups {
                         .anyMatch(cause -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN)) {
             return; // its own cause gets an incident when the silence ends
         }
+        if (awaitsOwnIncident(symptom)) {
+            return;
+        }
         Optional<OpenIncident> connected = incidents.stream()
                 .filter(incident -> isConnected(incident, SymptomAlerts.service(symptom)) && mayJoin(symptom, incident))
                 .filter(incident -> incident.lead
@@ -424,6 +427,17 @@ final class SymptomGroups {
         } else if (hasWaited(symptom) && SymptomAlerts.isSymptom(symptom)) {
             assign(symptom, incident(Optional.empty()));
         }
+    }
+
+    /** A second cause pages once the next analysis confirms it. Until then, its symptom must not raise or update the first one's incident. */
+    private boolean awaitsOwnIncident(AlertRecord symptom) {
+        return !hasLasted(symptom)
+                && findings.confident().stream()
+                        .anyMatch(cause -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN
+                                && cause.alarming()
+                                && cause.ongoing()
+                                && (!findings.isConfirmed(cause) || !SymptomAlerts.isFiring(symptom))
+                                && withIdentity(cause).isEmpty());
     }
 
     /** Without a common cause, a flood of errors stands for no outage, and one site not for a later one. */

@@ -5,6 +5,7 @@ import io.gossamer.alerting.paging.PagingLimits;
 import io.gossamer.alerting.paging.Victim;
 import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.AlertRecord;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 final class Victims {
     private Victims() {}
 
-    /** Each site, each target that is not one of those, each flood, and each service that began to fail after the incident was sent. */
+    /** Each site, each target that is not one of those, each flood, calls that the cause does not explain, and each service that began to fail after the incident was sent. */
     static Optional<Victim> of(AlertRecord symptom, OpenIncident incident, Mesh mesh) {
         if (FloodAlerts.isFlood(symptom)) {
             return incident.lead.flatMap(lead -> ofFlood(symptom, lead));
@@ -32,15 +33,20 @@ final class Victims {
         boolean site = mesh.isSite(symptom) || counts.filter(Symptom::entry).isPresent();
         // A target or measured calls mostly show the outage of a site once more.
         boolean ofCalls = isOfCalls(symptom);
+        boolean unexplained = ofCalls
+                && incident.cause
+                        .filter(cause -> cause.share(SymptomAlerts.id(symptom)) < CauseThresholds.SHARE_MIN)
+                        .isPresent();
         boolean named = symptom.getRule().equals(Rules.TARGET_DOWN) || ofCalls
-                ? (site || !ofCalls)
-                        && incident.symptoms.stream()
-                                .noneMatch(other -> mesh.isSite(other)
-                                        && !isOfCalls(other)
-                                        && Paging.isDue(other)
-                                        && (isTargetOf(symptom, other)
-                                                || Math.abs(mesh.onsetNanos(other) - onset)
-                                                        <= PagingLimits.SITES_TOGETHER_NANOS))
+                ? unexplained
+                        || (site || !ofCalls)
+                                && incident.symptoms.stream()
+                                        .noneMatch(other -> mesh.isSite(other)
+                                                && !isOfCalls(other)
+                                                && Paging.isDue(other)
+                                                && (isTargetOf(symptom, other)
+                                                        || Math.abs(mesh.onsetNanos(other) - onset)
+                                                                <= PagingLimits.SITES_TOGETHER_NANOS))
                 : site
                         || (symptom.getRule().equals(ServiceRule.ERRORS.ruleName)
                                 && incident.lead.filter(lead -> !lead.hasClearSince()).stream()

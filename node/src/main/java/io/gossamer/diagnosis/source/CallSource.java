@@ -17,6 +17,8 @@ import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Product;
 import io.gossamer.topology.Source;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,9 +46,12 @@ public final class CallSource implements Source {
     /** @param service whose symptom it would raise */
     private record Run(Observation seen, String service, int windows) {}
 
+    /** A program and the name of an outside server that it calls. Several names may share an address. */
+    private record Use(Entity caller, Entity address, String name) {}
+
     private final String node;
     private final Map<Call, Long> callsMillis = new LinkedHashMap<>(16, 0.75f, true);
-    private final Map<Entity, String> outsideNames = new LinkedHashMap<>(16, 0.75f, true);
+    private final Set<Use> outsideNames = Collections.newSetFromMap(new LinkedHashMap<>(16, 0.75f, true));
     private final Map<Trouble, Run> runs = new LinkedHashMap<>(16, 0.75f, true);
 
     /** The endpoints whose waits the latest window could tell. */
@@ -71,7 +76,8 @@ public final class CallSource implements Source {
                 }
                 if (row.getCallee().getKind() == CallParty.Kind.OUTSIDE
                         && !row.getCallee().getName().contains(":")) {
-                    outsideNames.put(call.callee(), row.getCallee().getName());
+                    outsideNames.add(new Use(
+                            call.caller(), call.callee(), row.getCallee().getName()));
                 }
                 if (row.getCounts().getTransactionMillis() > 0) {
                     long beganMillis = nowMillis - row.getCounts().getTransactionMillis();
@@ -93,7 +99,7 @@ public final class CallSource implements Source {
         callsMillis
                 .values()
                 .removeIf(millis -> callsMillis.size() > ENTRIES_MAX || nowMillis - millis > Inquiry.HISTORY_MILLIS);
-        outsideNames.values().removeIf(name -> outsideNames.size() > ENTRIES_MAX);
+        outsideNames.removeIf(use -> outsideNames.size() > ENTRIES_MAX);
         runs.values().removeIf(run -> runs.size() > ENTRIES_MAX || isOver(run.seen(), nowMillis));
     }
 
@@ -223,6 +229,11 @@ public final class CallSource implements Source {
                 facts.add(call.caller(), Edge.Kind.CALLS, call.callee(), millis);
             }
         });
+        callsMillis.keySet().stream()
+                .map(Call::caller)
+                .filter(caller -> caller.is(Entity.Kind.INSTANCE))
+                .distinct()
+                .forEach(caller -> facts.add(Observation.of(caller, Kind.MEASURED, 0, inquiry.nowMillis())));
         transactions.stream()
                 .filter(seen -> inquiry.nowMillis() - seen.lastMillis() < STALE_MILLIS)
                 .forEach(facts::add);
@@ -237,12 +248,29 @@ public final class CallSource implements Source {
                     Edge.Kind.MEASURED_AT,
                     call.caller(),
                     run.seen().lastMillis());
-            String name = outsideNames.get(call.callee());
-            if (name != null) {
-                facts.add(Observation.of(call.callee(), Kind.NAMED, 0, inquiry.nowMillis())
-                        .quoting(name));
+            if (trouble.kind() != Kind.CALLS_STOPPED) {
+                facts.add(
+                        Entity.service(run.service()),
+                        Edge.Kind.CALLED_AT,
+                        call.callee(),
+                        run.seen().lastMillis());
             }
+            addNames(call.callee(), run, facts);
         });
+    }
+
+    /** Names an outside callee as the calls in trouble do. A name that does not resolve concerns the programs that have called it. */
+    private void addNames(Entity callee, Run run, Facts facts) {
+        long lastMillis = run.seen().lastMillis();
+        outsideNames.stream()
+                .filter(use -> use.address().equals(callee))
+                .map(Use::name)
+                .max(Comparator.comparing(run.service()::equals))
+                .ifPresent(name -> facts.add(
+                        Observation.of(callee, Kind.NAMED, 0, lastMillis).quoting(name)));
+        outsideNames.stream()
+                .filter(use -> run.seen().is(Kind.UNRESOLVED) && use.name().equalsIgnoreCase(callee.name()))
+                .forEach(use -> facts.add(use.caller(), Edge.Kind.CALLS, callee, lastMillis));
     }
 
     /** Whether it is the sockets' guess that a call waits, where that is measured. */

@@ -31,14 +31,19 @@ final class IncidentModel {
         return !isIncident(alert) && !alert.getCause().getLoss().isEmpty();
     }
 
+    /** A first message is titled by its own trouble. */
+    private static boolean announcesFailures(AlertNotification alert) {
+        return alert.getLateFailuresCount() > 0 && alert.getSequence() != 1;
+    }
+
     static boolean hasHeadline(AlertNotification alert) {
-        return isIncident(alert) || leadsIncident(alert) || alert.getLateFailuresCount() > 0;
+        return isIncident(alert) || leadsIncident(alert) || announcesFailures(alert);
     }
 
     static String headline(AlertNotification alert) {
-        int late = alert.getLateFailuresCount();
-        if (late > 0) {
-            return "Now " + alert.getLateFailures(0) + (late > 1 ? " (and " + (late - 1) + " more)" : "");
+        if (announcesFailures(alert)) {
+            return "Now " + alert.getLateFailures(0)
+                    + (alert.getLateFailuresCount() > 1 ? ", among other failures" : "");
         }
         if (leadsIncident(alert)) {
 

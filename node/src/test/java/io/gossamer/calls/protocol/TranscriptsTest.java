@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.calls.wire.Flow;
 import io.gossamer.calls.wire.Network;
 import io.gossamer.proto.CallCounts;
+import io.gossamer.proto.CallReport;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -61,10 +62,10 @@ class TranscriptsTest {
         Network network = new Network();
         Flow flow = network.flow().open().play(Flow.transcript("tls13-slow").subList(0, 6));
 
-        assertThat(network.window().getRows(0)).satisfies(row -> {
-            assertThat(row.getCounts().hasWaits()).isTrue();
-            assertThat(row.getServerName()).isEqualTo("localhost");
-        });
+        assertThat(network.window().getRowsList())
+                .filteredOn(row -> row.getCounts().hasWaits())
+                .map(CallReport.Row::getServerName)
+                .containsExactly("localhost");
         flow.clientCloses();
         assertThat(failures(network.counts())).containsExactly("1 ABANDONED");
     }

@@ -271,6 +271,21 @@ class ConnectionTableTest {
     }
 
     @Test
+    void aConnectionKeepsItsNameWhenItsAddressGetsAnother() {
+        query("10.0.0.53");
+        answer("10.0.0.53", 0);
+        Flow first = network.flow().open();
+        network.flow().open().play(Flow.transcript("tls13-slow"));
+        network.window();
+        call(first);
+
+        assertThat(network.window().getRowsList())
+                .filteredOn(row -> row.getCounts().getSucceeded() > 0)
+                .map(CallReport.Row::getServerName)
+                .containsExactly("db.test");
+    }
+
+    @Test
     void lookupsFailByTheirStatusOrBySilence() {
         query("10.0.0.53");
         answer("10.0.0.53", 3);

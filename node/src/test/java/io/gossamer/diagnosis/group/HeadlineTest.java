@@ -29,6 +29,9 @@ class HeadlineTest {
             | 77% of requests to trips are slow: too much load on trips
             network | latency | n1 ↔ n2 | 40% of requests to shop are slow | n1 ↔ n2: the link has packet loss \
             | 40% of requests to shop are slow: n1 ↔ n2: the link has packet loss
+            network | errors | the path | 96% of calls from sensors to Mosquitto are lost \
+            | the path to port 1883 of Mosquitto on db1 is blocked: it listens, but connections from sensors on app1 get no reply \
+            | 96% of calls from sensors to Mosquitto are lost: the path to port 1883 of Mosquitto on db1 is blocked
             unknown | latency | storefront | 9% of requests to storefront are slow \
             | 25.6% of 219 requests to storefront were slow; cause unclear; most likely catalog \
             | 9% of requests to storefront are slow; cause unclear
@@ -37,6 +40,7 @@ class HeadlineTest {
             String kind, String symptom, String subject, String loss, String description, String headline) {
         CauseSuspect suspect = Headline.addTo(CauseSuspect.newBuilder()
                 .setKind(kind)
+                .setMechanism(description.contains("blocked") ? "blocked" : "")
                 .setSymptom(symptom)
                 .setSubject(subject)
                 .setLoss(loss)

@@ -201,6 +201,20 @@ class IncidentPlanTest {
     }
 
     @Test
+    void aSymptomWithACauseOfItsOwnWaitsForThatInsteadOfJoiningAnother() throws Exception {
+        connect("db", "cache", "shop", "cart");
+        incident("db");
+        slow("shop").setCauseId("incident db");
+        slow("cart");
+        Cause[] causes = {cause("db", 0, "shop"), cause("cache", 0, "cart")};
+
+        assertThat(evaluate(5, once(causes))).containsExactly("db");
+        assertThat(links.causes()).doesNotContainKey("cart");
+        assertThat(links.held()).contains("service_latency cart");
+        assertThat(evaluate(10, twice(causes))).containsExactly("cache", "db");
+    }
+
+    @Test
     void symptomsWithoutACauseAreOneIncidentOnlyIfTheyAreKnownToBeConnected() throws Exception {
         connect("shop", "stock");
         slow("shop");

@@ -21,6 +21,7 @@ public enum Criterion {
                     || Topology.isNamed(fault.culprit(), fault.proof().entity())))),
     DEPTH(Comparator.comparingInt(fault -> fault.path().size())),
     SPECIFIC(Comparator.comparing(Fault::mechanism).reversed()),
+    OWN_REPLY(Comparator.comparing(fault -> fault.proof().describesCallee())),
     COUNT(Comparator.comparingDouble(fault -> fault.proof().value()));
 
     static final Comparator<Fault> BEST_FIRST = (one, other) ->
@@ -56,6 +57,7 @@ public enum Criterion {
                     case OWN_CHANGE -> "no change is known to be its own";
                     case DEPTH -> "it is closer to the symptom, so it may be an effect";
                     case SPECIFIC -> "it says less about what is wrong";
+                    case OWN_REPLY -> "it was not measured at the server";
                     case COUNT -> "it was seen less often";
                 })
                 .orElse("the evidence is equal, and it was found later");

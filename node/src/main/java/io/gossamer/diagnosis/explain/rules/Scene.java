@@ -74,7 +74,8 @@ public final class Scene {
 
     /** The observations that are new and still go on. Connections without a known holder, and logs without a known writer, may be the entity's too. */
     Stream<Sign> signs(Entity entity, Kind... kinds) {
-        Stream<Observation> connections = topology.about(Entity.host(entity.node())).stream()
+        Stream<Observation> connections = site.withoutOtherCalls(
+                        entity, topology.about(Entity.host(entity.node())).stream())
                 .filter(each -> entity.is(Entity.Kind.INSTANCE) && each.is(kinds) && mayHold(entity, each));
         return Stream.of(
                         site.about(entity).map(each -> new Sign(each, List.of())),
@@ -127,6 +128,7 @@ public final class Scene {
         return connections.pointsAt().stream()
                 .flatMap(other -> topology.resolve(other).stream())
                 .anyMatch(callee -> !callee.equals(entity)
+                        && !topology.isCalledOnlyByOthers(callee, entity)
                         && (Topology.mayCall(entity, callee)
                                 || (runsOnHost(entity)
                                         && (callee.is(Entity.Kind.ENDPOINT) || connections.is(Kind.LOOKS_UP)))));

@@ -3,16 +3,39 @@ package io.gossamer.diagnosis.explain.rules;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** What concerns one symptom at a server with several sites. The failures and the upstreams of its other sites do not. */
+/**
+ * What concerns one symptom. At a server with several sites, the failures and the upstreams of its other sites do not. At a caller that
+ * measures the symptom, its other callees do not.
+ */
 public record SiteView(Topology topology, Entity symptom) {
+    private static final Set<Observation.Kind> OF_CALLS = EnumSet.of(
+            Observation.Kind.TURNED_AWAY,
+            Observation.Kind.REJECTED,
+            Observation.Kind.BAD_STATUS,
+            Observation.Kind.WAITS,
+            Observation.Kind.KEEPS_OPEN,
+            Observation.Kind.REFUSED,
+            Observation.Kind.UNANSWERED,
+            Observation.Kind.UNRESOLVED,
+            Observation.Kind.LOOKS_UP);
+
     /** What its requests can reach. */
     public Set<Entity> reach() {
         List<Entity> servers = topology.resolve(symptom);
+        List<Entity> starts = topology.starts(symptom);
+        if (starts.stream().anyMatch(this::onlyMeasures)) {
+            Set<Entity> reach = new HashSet<>(starts);
+            Stream.concat(starts.stream().filter(start -> !onlyMeasures(start)), topology.calledAs(symptom).stream())
+                    .forEach(callee -> reach.addAll(topology.reach(callee)));
+            return reach;
+        }
         if (servers.stream().allMatch(server -> otherSites(server).isEmpty())) {
             return topology.reach(symptom);
         }
@@ -24,7 +47,7 @@ public record SiteView(Topology topology, Entity symptom) {
     }
 
     Stream<Observation> about(Entity entity) {
-        Stream<Observation> all = topology.about(entity).stream();
+        Stream<Observation> all = withoutOtherCalls(entity, topology.about(entity).stream());
         List<Entity> others = otherSites(entity);
         return others.isEmpty()
                 ? all
@@ -36,9 +59,36 @@ public record SiteView(Topology topology, Entity symptom) {
 
     List<Entity> calledBy(Entity entity) {
         List<Entity> others = otherSites(entity);
+        boolean measures = onlyMeasures(entity);
         return topology.calledBy(entity).stream()
                 .filter(callee -> !servesOnly(others, callee))
+                .filter(callee -> !measures || topology.calledAs(symptom).contains(callee))
                 .toList();
+    }
+
+    /** Whether the symptom is about the calls of this caller, and not about the caller itself. */
+    private boolean onlyMeasures(Entity caller) {
+        return symptom.isService()
+                && !topology.calledAs(symptom).isEmpty()
+                && topology.starts(symptom).contains(caller)
+                && !topology.resolve(symptom).contains(caller);
+    }
+
+    /** A message may call the symptom's server by a name that is not known, so it is left out only if it names another program. */
+    Stream<Observation> withoutOtherCalls(Entity caller, Stream<Observation> observations) {
+        if (!onlyMeasures(caller)) {
+            return observations;
+        }
+        List<Entity> called = topology.calledAs(symptom);
+        return observations.filter(seen -> {
+            List<Entity> named = seen.pointsAt().stream()
+                    .flatMap(other -> topology.resolve(caller, other).stream())
+                    .toList();
+            boolean ofCall = seen.isMessage()
+                    ? named.stream().anyMatch(other -> other.is(Entity.Kind.INSTANCE) && !other.equals(caller))
+                    : !named.isEmpty() && OF_CALLS.contains(seen.kind());
+            return !ofCall || !Collections.disjoint(named, called);
+        });
     }
 
     /** Empty unless the symptom is that of one of this server's sites. */

@@ -1,0 +1,130 @@
+package io.gossamer.diagnosis.explain;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.topology.Edge;
+import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Observation;
+import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.ServiceId;
+import io.gossamer.topology.Topology;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Two programs on h1 use two stores on h2. Their calls are measured, and some of them count as the host's. */
+class OverlappingCallsTest {
+    private static final long ONSET = 86_400_000;
+    private static final long NOW = ONSET + 60_000;
+    private static final Entity HOST = Entity.host("h1");
+    private static final Entity ORDERS = Entity.instance("h1", "orders");
+    private static final Entity CARTS = Entity.instance("h1", "carts");
+    private static final Entity TO_DB = Entity.endpoint("h1", "h2", 5432);
+    private static final Entity TO_CACHE = Entity.endpoint("h1", "h2", 6379);
+
+    private final Facts facts = new Facts();
+    private final List<Complaint> complaints = new ArrayList<>();
+
+    private static Observation seen(Entity entity, Kind kind) {
+        return Observation.of(entity, kind, ONSET, NOW).measuring(50, 0);
+    }
+
+    @BeforeEach
+    void describeSystem() {
+        for (String host : List.of("h1", "h2")) {
+            facts.add(Entity.endpoint("", host, 0), Edge.Kind.RESOLVES_TO, Entity.host(host), NOW);
+            facts.add(seen(Entity.host(host), Kind.SAMPLED));
+        }
+        Map.of("PostgreSQL", 5432, "Redis", 6379)
+                .forEach((name, port) -> facts.add(
+                        Entity.instance("h2", name),
+                        Edge.Kind.LISTENS_ON,
+                        Entity.endpoint("h2", "0.0.0.0", port),
+                        NOW));
+        Map.of(ORDERS, TO_DB, CARTS, TO_CACHE).forEach((caller, callee) -> {
+            facts.add(caller, Edge.Kind.CALLS, callee, NOW);
+            facts.add(HOST, Edge.Kind.CALLS, callee, NOW);
+            facts.add(seen(caller, Kind.MEASURED));
+        });
+    }
+
+    private void complain(Entity entity, String name) {
+        complaints.add(new Complaint(name, ServiceId.of(name), entity, ONSET, "errors", 1, ""));
+    }
+
+    private void fails(Entity caller, String server, Entity callee, String reply, int count) {
+        facts.add(caller, Edge.Kind.CALLS, callee, NOW);
+        facts.add(seen(caller, Kind.TURNED_AWAY)
+                .measuring(count, 0)
+                .quoting("answers \"" + reply + '"')
+                .pointingAt(callee));
+        facts.add(Entity.service(server), Edge.Kind.MEASURED_AT, caller, NOW);
+        facts.add(Entity.service(server), Edge.Kind.CALLED_AT, callee, NOW);
+        complain(Entity.service(server), server);
+    }
+
+    private Explanation explain() {
+        return Ranking.rank(new Topology(facts), new Inquiry(ONSET, NOW), complaints, Explanation.NONE);
+    }
+
+    private List<String> causesOf(String symptom) {
+        return explain().causes().stream()
+                .filter(cause -> cause.share(symptom) > 0)
+                .map(cause -> cause.suspect().getDescription())
+                .toList();
+    }
+
+    @Test
+    void programsThatOnlyShareAHostAreNotConnected() {
+        facts.add(seen(ORDERS, Kind.ERROR).quoting("KeyError"));
+        complain(ORDERS, "orders");
+        fails(CARTS, "Redis", TO_CACHE, "READONLY", 50);
+
+        assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void eachServerOfOneCallerHasItsOwnCause() {
+        fails(ORDERS, "PostgreSQL", TO_DB, "no such column", 500);
+        fails(ORDERS, "Redis", TO_CACHE, "READONLY", 50);
+
+        assertThat(causesOf("PostgreSQL")).containsExactly("PostgreSQL on h2 answers \"no such column\"");
+        assertThat(causesOf("Redis")).containsExactly("Redis on h2 answers \"READONLY\"");
+    }
+
+    @Test
+    void aNameThatDoesNotResolveExplainsNoRepliesOfAServer() {
+        facts.add(seen(HOST, Kind.UNRESOLVED).pointingAt(Entity.endpoint("h1", "geo.example", 0)));
+        fails(ORDERS, "PostgreSQL", TO_DB, "password authentication failed", 50);
+
+        assertThat(causesOf("PostgreSQL")).singleElement().asString().contains("password");
+    }
+
+    @Test
+    void aNameConcernsOnlyTheProgramsThatHaveCalledIt() {
+        Entity name = Entity.endpoint("h1", "geo.example", 0);
+        facts.add(seen(HOST, Kind.UNRESOLVED).pointingAt(name));
+        facts.add(CARTS, Edge.Kind.CALLS, name, NOW);
+        facts.add(seen(ORDERS, Kind.ERROR).quoting("KeyError"));
+        complain(ORDERS, "orders");
+        complain(CARTS, "carts");
+
+        assertThat(causesOf("orders")).singleElement().asString().contains("KeyError");
+        assertThat(causesOf("carts")).singleElement().asString().contains("geo.example does not resolve");
+    }
+
+    @Test
+    void theServersOwnReplyIsQuotedBeforeItsCallersLog() {
+        fails(CARTS, "Redis", TO_CACHE, "READONLY", 50);
+        facts.add(seen(CARTS, Kind.ERROR)
+                .measuring(100, 0)
+                .quoting("PHP Fatal error: READONLY")
+                .pointingAt(TO_CACHE));
+
+        assertThat(causesOf("Redis")).containsExactly("Redis on h2 answers \"READONLY\"");
+    }
+}
