@@ -320,6 +320,22 @@ class CallSymptomsTest {
     }
 
     @Test
+    void socketsThatAlreadyWaitedAreNoHangWhenSomeUsersLeave() throws Exception {
+        isQuiet(VISITORS, 240, system -> system.pair(OUTSIDE, "nginx")
+                .protocol("tls")
+                .calls(system.seconds < 90 ? 15 : 8, 30)
+                .waits(25, system.seconds));
+    }
+
+    @Test
+    void socketsThatOpenAfterSomeUsersHaveLeftAreNoHang() throws Exception {
+        isQuiet(VISITORS, 240, system -> system.pair(OUTSIDE, "nginx")
+                .protocol("tls")
+                .calls(8, 30)
+                .waits(Math.max(0, Math.min(25, (system.seconds - 120) / 3)), 20));
+    }
+
+    @Test
     void aRestartIsQuiet() throws Exception {
         isQuiet(QUERIES, 8, system -> system.pair("worker", "db").fails(REFUSED, 20));
     }

@@ -22,6 +22,9 @@ final class PairBaseline {
 
     private static final double CALLS_PER_LASTING_CONNECTION = 30;
 
+    /** A rate below this share of the earlier one has fallen. */
+    private static final double FALLEN_SHARE = 0.85;
+
     private static final String TLS = "tls";
 
     private record Window(CallCounts counts, long millis, int bad, boolean lostOperation) {}
@@ -51,6 +54,12 @@ final class PairBaseline {
     private long sinceTlsMillis = CallLimits.TOGETHER_MILLIS;
     private long runningMillis;
     private long frozenMillis;
+
+    /** The calls that waited, and the rate of successes, before the present trouble or fresh drop. */
+    private long earlierWaits;
+
+    private double earlierPerSecond;
+
     private long sinceBadMillis = CallLimits.ADOPTION_MILLIS;
 
     // The present window.
@@ -155,6 +164,13 @@ final class PairBaseline {
             successes.add(counts.getSucceeded(), millis, window.getWatchedShare(), !excess.isEmpty());
             failures.addOperations(counts, millis, window.getWatchedShare());
         }
+        boolean settled = successes.dropMillis() == 0
+                || Math.min(successes.dropMillis(), sinceBadMillis) > CallLimits.TOGETHER_MILLIS;
+        if (settled && counts.getSucceeded() > 0 && !unlearned.isEmpty()) {
+            earlierWaits = longWaits(unlearned.element().counts());
+            earlierPerSecond += (successes.recentPerSecond() - earlierPerSecond)
+                    * Math.min(1, (double) millis / CallLimits.TOGETHER_MILLIS);
+        }
     }
 
     /** A web client may well change from one lasting connection to many short ones. A consumer or a client of a broker does not. */
@@ -197,7 +213,7 @@ final class PairBaseline {
 
     private static long trouble(CallCounts counts) {
         return CallTotals.failed(counts)
-                + Latencies.countOver(counts.getWaits(), CallLimits.WAIT_MILLIS_MIN)
+                + longWaits(counts)
                 + Latencies.countOver(counts.getLatency(), CallLimits.WAIT_MILLIS_MIN / 2.0);
     }
 
@@ -224,7 +240,7 @@ final class PairBaseline {
                         counts,
                         thresholds,
                         isOpaque(),
-                        successes.areLost() && !window.getIncomplete(),
+                        successes.areLost() && !window.getIncomplete() && mayHaveLostThemToWaits(),
                         isHeldUpByOneCall())
                 : Delays.NONE;
         if (areGivenUp(failed, delayed)) {
@@ -257,6 +273,16 @@ final class PairBaseline {
                         ? Optional.of(new JudgedCalls.Stop(
                                 successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0))
                         : Optional.empty());
+    }
+
+    /** Quiet WebSockets inside TLS wait too, and users leave. In a partial hang, the waits rise as the successes fall. */
+    private boolean mayHaveLostThemToWaits() {
+        return (longWaits(counts) > 2 * earlierWaits && successes.recentPerSecond() < FALLEN_SHARE * earlierPerSecond)
+                || successes.lostShare() >= CallLimits.STOPPED_SHARE;
+    }
+
+    private static long longWaits(CallCounts counts) {
+        return Latencies.countOver(counts.getWaits(), CallLimits.WAIT_MILLIS_MIN);
     }
 
     /** A long query during a lull is no hang. The call must have waited about since the successes dropped, or since the last one. */
