@@ -130,14 +130,21 @@ public final class Paging {
                         && message.getQueuedAt().getStateNanos() >= namedNanos);
     }
 
-    /** Whether an alert that was sent has ended with the cause before it could name this one's victim, which should then recover too. */
+    /**
+     * Whether an alert that was sent has ended before it could name this one's victim, which should then recover too. Either their cause has
+     * ended as well, or this one was already waiting for it.
+     */
     private boolean isOver(AlertRecord other, AlertRecord alert, String receiver) {
         return hasEnded(other)
-                && related.incidentOf(alert).stream()
-                        .anyMatch(cause -> hasEnded(cause)
-                                && related.explains(cause, alert)
-                                && !cause.getId().equals(alert.getId())
-                                && context.isCurrent(cause, alert))
+                && (related.incidentOf(alert).stream()
+                                .anyMatch(cause -> hasEnded(cause)
+                                        && related.explains(cause, alert)
+                                        && !cause.getId().equals(alert.getId())
+                                        && context.isCurrent(cause, alert))
+                        || alert.getDecisionsList().stream()
+                                .anyMatch(decision -> decision.getReceiver().equals(receiver)
+                                        && decision.getOutcome() == PagingDecision.Outcome.HELD
+                                        && decision.getReason().contains(other.getId())))
                 && asSevere(other, alert, receiver).stream()
                         .anyMatch(message -> message.getState() != NotificationState.NOTIFICATION_FAILED);
     }

@@ -150,7 +150,9 @@ final class SymptomGroups {
     private void addCause(Cause cause, List<Cause> all) {
         List<AlertRecord> explained = explainedBy(cause);
         Optional<AlertRecord> lead = withIdentity(cause)
-                .filter(known -> explained.stream().anyMatch(symptom -> mayMove(symptom, Optional.of(known))))
+                .filter(known -> explained.stream()
+                        .anyMatch(symptom -> mayMove(symptom, Optional.of(known))
+                                && !Victims.isLaterOutage(symptom, mesh.linkedWith(known), mesh)))
                 .or(() -> superseded(cause, explained))
                 .or(() -> reporting(cause, explained));
         if (lead.isEmpty() && !isNews(cause, explained)) {
