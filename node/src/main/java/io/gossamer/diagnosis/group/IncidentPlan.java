@@ -63,6 +63,7 @@ final class IncidentPlan {
                 .ifPresent(victim -> victims.put(CausePlan.trouble(alert), victim)));
         open.forEach(this::linkWorkload);
         alerts.awaitingLead.forEach(alert -> add(alert, ANALYSIS));
+        groups.symptoms.stream().filter(groups::isAboutToLeave).forEach(alert -> add(alert, ANALYSIS));
         open.stream()
                 .filter(alert -> !alerts.links.containsKey(CausePlan.trouble(alert)))
                 .forEach(alert -> awaited(alert).ifPresent(awaits -> add(alert, awaits)));

@@ -118,9 +118,7 @@ final class SymptomGroups {
     }
 
     private List<AlertRecord> blamedOn(Cause cause) {
-        return symptoms.stream()
-                .filter(symptom -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN)
-                .toList();
+        return symptoms.stream().filter(symptom -> blames(cause, symptom)).toList();
     }
 
     /** The alert that already stands for this cause, even if it is about to resolve. */
@@ -401,9 +399,7 @@ final class SymptomGroups {
     }
 
     private void joinOrOpen(AlertRecord symptom) {
-        if (SymptomAlerts.isMuted(symptom)
-                && findings.confident().stream()
-                        .anyMatch(cause -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN)) {
+        if (SymptomAlerts.isMuted(symptom) && findings.confident().stream().anyMatch(cause -> blames(cause, symptom))) {
             return; // its own cause gets an incident when the silence ends
         }
         if (awaitsOwnIncident(symptom)) {
@@ -435,11 +431,32 @@ final class SymptomGroups {
     private boolean awaitsOwnIncident(AlertRecord symptom) {
         return !hasLasted(symptom)
                 && findings.confident().stream()
-                        .anyMatch(cause -> cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN
+                        .anyMatch(cause -> blames(cause, symptom)
                                 && cause.alarming()
                                 && cause.ongoing()
                                 && (!findings.isConfirmed(cause) || !SymptomAlerts.isFiring(symptom))
                                 && withIdentity(cause).isEmpty());
+    }
+
+    /** Whether it joined an explained incident before its own cause was found. That incident must not announce it meanwhile. */
+    boolean isAboutToLeave(AlertRecord symptom) {
+        return !hasLasted(symptom)
+                && mesh
+                        .leadOf(symptom)
+                        .map(lead -> lead.getCause().getIdentity())
+                        .filter(identity -> !identity.isEmpty())
+                        .stream()
+                        .anyMatch(identity -> findings.confident().stream()
+                                        .anyMatch(cause ->
+                                                cause.suspect().getIdentity().equals(identity)
+                                                        && !blames(cause, symptom))
+                                && findings.confident().stream()
+                                        .anyMatch(cause ->
+                                                blames(cause, symptom) && cause.alarming() && cause.ongoing()));
+    }
+
+    private static boolean blames(Cause cause, AlertRecord symptom) {
+        return cause.share(SymptomAlerts.id(symptom)) >= CauseThresholds.SHARE_MIN;
     }
 
     /** Without a common cause, a flood of errors stands for no outage, and one site not for a later one. */

@@ -215,6 +215,18 @@ class IncidentPlanTest {
     }
 
     @Test
+    void aSymptomThatJoinedBeforeItsOwnCauseWasFoundIsHeldUntilItLeaves() throws Exception {
+        connect("db", "cache", "shop", "cart");
+        incident("db");
+        slow("shop").setCauseId("incident db");
+        slow("cart").setCauseId("incident db");
+
+        evaluate(5, once(cause("db", 0, "shop"), cause("cache", 0, "cart")));
+
+        assertThat(links.held()).containsExactly("service_latency cart");
+    }
+
+    @Test
     void symptomsWithoutACauseAreOneIncidentOnlyIfTheyAreKnownToBeConnected() throws Exception {
         connect("shop", "stock");
         slow("shop");
