@@ -4,8 +4,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,13 +24,15 @@ import java.util.zip.ZipOutputStream;
  *
  * <p>A jar keeps a native library only if it is for this platform and has no extracted copy in lib/native. ICU loses its
  * locale data and dictionaries, 11 MB that converting host names does not need, and the 18 fonts that PdfFonts does not use go too.
- * All jars are left uncompressed.
+ * So does a class for a newer Java that equals its only other version. All jars are left uncompressed.
  */
 public final class StripNatives {
     private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|jnilib|dylib|a)");
     private static final Pattern OTHER_SYSTEM = Pattern.compile(".*(musl|bsd|sunos|aix|android|dragonfly).*");
-    private static final Pattern ICU_LOCALE_DATA = Pattern.compile("com/ibm/icu/impl/data/.*\\.(res|brk|dict)");
+    private static final Pattern ICU_LOCALE_DATA =
+            Pattern.compile("com/ibm/icu/impl/data/.*(\\.(res|brk|dict)|/(ucadata|unames)\\.icu)");
     private static final Pattern UNUSED_FONT = Pattern.compile(".*/dejavu/DejaVu(?!Sans(-Bold)?\\.).*\\.ttf");
+    private static final Pattern VERSIONED = Pattern.compile("^META-INF/versions/\\d+/");
 
     public static void main(String[] args) throws IOException {
         Path lib = Path.of(args[0]);
@@ -56,7 +62,8 @@ public final class StripNatives {
                     .filter(name -> ICU_LOCALE_DATA.matcher(name).matches()
                             || UNUSED_FONT.matcher(name).matches()
                             || (NATIVE.matcher(name).matches() && !isNeeded(name, extracted, architecture)))
-                    .collect(Collectors.toSet());
+                    .collect(Collectors.toCollection(HashSet::new));
+            unused.addAll(copies(zip));
         }
         FileTime modified = Files.getLastModifiedTime(jar);
         Path copy = jar.resolveSibling(jar.getFileName() + ".new");
@@ -75,6 +82,28 @@ public final class StripNatives {
         }
         Files.move(copy, jar, StandardCopyOption.REPLACE_EXISTING);
         Files.setLastModifiedTime(jar, modified);
+    }
+
+    private static List<String> copies(ZipFile zip) throws IOException {
+        Map<String, List<ZipEntry>> versions = Collections.list(zip.entries()).stream()
+                .filter(entry -> entry.getName().endsWith(".class"))
+                .collect(Collectors.groupingBy(
+                        entry -> VERSIONED.matcher(entry.getName()).replaceFirst("")));
+        List<String> copies = new ArrayList<>();
+        for (Map.Entry<String, List<ZipEntry>> each : versions.entrySet()) {
+            List<ZipEntry> entries = each.getValue();
+            if (entries.size() == 2
+                    && zip.getEntry(each.getKey()) != null
+                    && Arrays.equals(
+                            zip.getInputStream(entries.get(0)).readAllBytes(),
+                            zip.getInputStream(entries.get(1)).readAllBytes())) {
+                entries.stream()
+                        .map(ZipEntry::getName)
+                        .filter(name -> !name.equals(each.getKey()))
+                        .forEach(copies::add);
+            }
+        }
+        return copies;
     }
 
     private static boolean isNeeded(String library, Path extracted, Pattern architecture) {
