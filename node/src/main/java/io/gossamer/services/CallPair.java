@@ -43,6 +43,6 @@ record CallPair(String caller, String callee, List<Calls> reports, List<NodeRequ
 
     /** Whether each reply says if its request has succeeded, as an access log would. */
     boolean hasStatuses() {
-        return any(calls -> List.of("http", "fastcgi").contains(calls.getProtocol()));
+        return any(calls -> List.of("http", "http2", "fastcgi").contains(calls.getProtocol()));
     }
 }

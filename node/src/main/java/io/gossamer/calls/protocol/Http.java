@@ -108,14 +108,14 @@ final class Http implements Recogniser {
     /** Many sites redirect every unknown page, so that does not show that a page exists. */
     static void count(String method, int status, Turn turn) {
         if (status >= 400) {
-            turn.fail(
-                    status >= 500 && !UNSUPPORTED.contains(status)
-                            ? CallFailures.Kind.ERROR
-                            : CallFailures.Kind.REJECTED,
-                    Integer.toString(status));
+            turn.fail(kindOf(status), Integer.toString(status));
         } else if (status < 300 || status == NOT_MODIFIED || !(method.equals("GET") || method.equals("HEAD"))) {
             turn.confirmRoute();
         }
+    }
+
+    static CallFailures.Kind kindOf(int failure) {
+        return failure >= 500 && !UNSUPPORTED.contains(failure) ? CallFailures.Kind.ERROR : CallFailures.Kind.REJECTED;
     }
 
     @Override

@@ -13,7 +13,14 @@ public final class Recognisers {
     }
 
     private static final List<Detector> ALL = List.of(
-            Tls::detect, Http::detect, FastCgi::detect, Postgres::detect, MySql::detect, Redis::detect, Smtp::detect);
+            Tls::detect,
+            Http2::detect,
+            Http::detect,
+            FastCgi::detect,
+            Postgres::detect,
+            MySql::detect,
+            Redis::detect,
+            Smtp::detect);
 
     private Recognisers() {}
 

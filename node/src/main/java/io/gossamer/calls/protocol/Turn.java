@@ -73,6 +73,9 @@ public interface Turn {
     /** The connection has no more calls after this turn, as with a WebSocket, a subscription or replication. */
     void becomeStream();
 
+    /** The calls of a protocol that has many at once. Its recogniser leaves none to the turn. */
+    Streams streams();
+
     /** What follows is another protocol, as after a request for TLS, or is not what it seemed. The recogniser is dropped. */
     void handOver();
 

@@ -290,6 +290,10 @@ final class Connection {
         table.servers.add(server).speaksFirst = byServer;
     }
 
+    StreamCalls newStreams() {
+        return new StreamCalls(conversation, table);
+    }
+
     PathPatterns patterns() {
         return table.patterns;
     }

@@ -29,6 +29,9 @@ public final class ConnectionTable {
     final Sites sites = new Sites();
     final PathPatterns patterns = new PathPatterns();
 
+    /** How many streams the connections have open. */
+    int streams;
+
     private final Lookups lookups;
     private final Packet packet = new Packet();
     private final Map<Tuple, Path> paths = new HashMap<>();

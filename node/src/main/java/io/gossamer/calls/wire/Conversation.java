@@ -3,6 +3,7 @@ package io.gossamer.calls.wire;
 import io.gossamer.calls.protocol.Recogniser;
 import io.gossamer.calls.protocol.Recognisers;
 import io.gossamer.calls.protocol.Segment;
+import io.gossamer.calls.protocol.Streams;
 import io.gossamer.calls.protocol.Turn;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
@@ -34,6 +35,7 @@ final class Conversation implements Turn {
 
     private final Connection connection;
     private @Nullable Recogniser recogniser;
+    private @Nullable StreamCalls streams;
     private String protocol = "";
     private State state = State.IDLE;
     private boolean clientSpoke;
@@ -104,6 +106,14 @@ final class Conversation implements Turn {
 
     int turns() {
         return turns;
+    }
+
+    void addTurn() {
+        turns++;
+    }
+
+    long nowMicros() {
+        return nowMicros;
     }
 
     /** Returns whether the data begins a turn. */
@@ -183,7 +193,7 @@ final class Conversation implements Turn {
     private @Nullable Recogniser recogniser(Segment data, boolean fromClient, boolean first) {
         if (recogniser == null && data.isFirst() && (++bursts <= DETECTIONS || bursts / 2 % DETECTIONS == 0)) {
             recogniser = Recognisers.detect(data, fromClient, first && connection.isNew());
-        } else if (recogniser != null && fromClient) {
+        } else if (recogniser != null && fromClient && streams == null) {
             recogniser = Recognisers.orTls(recogniser, data);
         }
         protocol = recogniser == null ? protocol : recogniser.protocol();
@@ -201,17 +211,26 @@ final class Conversation implements Turn {
         if (recogniser != null) {
             recogniser.onGap();
         }
+        if (streams != null) {
+            streams.clear();
+        }
     }
 
     /** Packets may have been missed. Only the next one can show whether the call still waits. */
     void doubtWait() {
         unsure = true;
+        if (streams != null) {
+            streams.doubtWaits();
+        }
     }
 
     /** @param crossed whether the server closed before the present request arrived */
     void onClose(boolean byServer, boolean reset, boolean crossed, long micros) {
         nowMicros = micros;
         long waited = micros - askedMicros;
+        if (streams != null) {
+            streams.onClose(byServer);
+        }
         if (recogniser != null && recogniser.isInHandshake() && !(state == State.WAITING && !byServer)) {
             fail(
                     CallFailures.Kind.HANDSHAKE,
@@ -277,6 +296,9 @@ final class Conversation implements Turn {
         if (state == State.ANSWERED && !doubted && micros - answeredMicros >= WireLimits.PAUSE) {
             finish(false);
         }
+        if (streams != null) {
+            streams.endWindow(resending);
+        }
         CallTotals row = row();
         CallCounts.Builder numbers = row.numbers();
         numbers.setOpen(numbers.getOpen() + 1).setPolling(numbers.getPolling() + (polls() ? 1 : 0));
@@ -300,7 +322,7 @@ final class Conversation implements Turn {
                         && 2 * waitedMicros >= answeredMicros - firstMicros);
     }
 
-    private CallTotals row() {
+    CallTotals row() {
         CallTotals row = connection.row(nowMicros);
         if (!protocol.isEmpty()) {
             row.numbers().setProtocol(protocol);
@@ -407,6 +429,14 @@ final class Conversation implements Turn {
     @Override
     public void becomeStream() {
         stream = true;
+    }
+
+    @Override
+    public Streams streams() {
+        if (streams == null) {
+            streams = connection.newStreams();
+        }
+        return streams;
     }
 
     @Override

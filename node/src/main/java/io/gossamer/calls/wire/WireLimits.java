@@ -11,6 +11,11 @@ public final class WireLimits {
     /** Of those, the ones that have carried no data. A flood of connects thus leaves room for calls. */
     static final int SILENT_CONNECTIONS_MAX = 5_000;
 
+    /** The open streams of HTTP/2, in all and on one connection. */
+    static final int STREAMS_MAX = 20_000;
+
+    static final int CONNECTION_STREAMS_MAX = 5_000;
+
     /** The rows of one report. */
     public static final int ROWS_MAX = 2_000;
 

@@ -7,6 +7,7 @@ import io.gossamer.calls.wire.Flow;
 import io.gossamer.calls.wire.Network;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallReport;
+import io.gossamer.topology.Latencies;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Replays what PostgreSQL 15, MariaDB 10.11, Redis 7.0, nginx, PHP-FPM, aiosmtpd and OpenSSL 3 said to their usual clients. */
+/** Replays what PostgreSQL 15, MariaDB 10.11, Redis 7.0, nginx, PHP-FPM, aiosmtpd, etcd, grpcio and OpenSSL 3 said to their usual clients. */
 class TranscriptsTest {
     private static CallCounts replay(String name) {
         Network network = new Network();
@@ -27,6 +28,8 @@ class TranscriptsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             http-continue       | http       | 1  | {POST /*=1}
+            grpc-ok             | http2      | 7  | {}
+            grpc-etcd-ok        | http2      | 1  | {}
             fastcgi-ok          | fastcgi    | 1  | {GET /*=1}
             postgresql-prepared | postgresql | 3  | {SELECT=3}
             postgresql-copy     | postgresql | 5  | {COPY=2, CREATE=1, DO=1, SELECT=1}
@@ -121,6 +124,7 @@ class TranscriptsTest {
             tls12-expired     | 1 HANDSHAKE certificate expired: the client ends the TLS handshake: certificate expired
             fastcgi-exception | 1 ERROR 500 GET /*
             fastcgi-missing   | 1 REJECTED 404 GET /*
+            grpc-etcd-error   | 1 REJECTED gRPC status OUT_OF_RANGE
             postgresql-login  | 1 REJECTED 28P01: password authentication failed for user "app"
             mysql-login       | 1 REJECTED 1045: Access denied for user 'app'@'127.0.0.1' (using password: YES)
             smtp-full         | 1 ERROR 452 DATA: 4.3.1 Insufficient system storage
@@ -137,6 +141,53 @@ class TranscriptsTest {
         assertThat(counts.getSucceeded()).isEqualTo(2);
         assertThat(failures(counts))
                 .containsExactly("1 ERROR 500 GET /*", "1 ERROR 503 GET /*", "1 REJECTED 404 GET /*");
+    }
+
+    @Test
+    void http2() {
+        CallCounts counts = replay("http2-errors");
+
+        assertThat(counts.getSucceeded()).isEqualTo(3);
+        assertThat(failures(counts)).containsExactly("2 ERROR 503", "1 REJECTED 404");
+    }
+
+    @Test
+    void grpc() {
+        CallCounts counts = replay("grpc-errors");
+
+        assertThat(counts.getSucceeded()).as("with a stream of no messages").isEqualTo(3);
+        assertThat(failures(counts))
+                .containsExactly(
+                        "3 ERROR gRPC status UNAVAILABLE",
+                        "1 ERROR gRPC status INTERNAL",
+                        "1 REJECTED gRPC status NOT_FOUND");
+    }
+
+    /** The status of the empty stream, and one of the errors, were added to the table of headers before. */
+    @Test
+    void anOlderConnectionOfGrpcHasOnlyItsNewStatuses() {
+        List<String> transcript = Flow.transcript("grpc-errors");
+        Network network = new Network();
+        network.flow().play(transcript.subList(8, transcript.size()));
+
+        assertThat(failures(network.counts()))
+                .containsExactly(
+                        "3 REJECTED a gRPC status and no message",
+                        "1 ERROR gRPC status INTERNAL",
+                        "1 REJECTED gRPC status NOT_FOUND");
+    }
+
+    @Test
+    void oneStreamWaitsWhileOthersAreAnswered() {
+        List<String> transcript = Flow.transcript("grpc-deadline");
+        Network network = new Network();
+        Flow flow = network.flow().open().play(transcript.subList(0, 31));
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getSucceeded()).isEqualTo(5);
+        assertThat(Latencies.count(counts.getWaits())).isEqualTo(1);
+        flow.play(transcript.subList(31, transcript.size()));
+        assertThat(failures(network.counts())).containsExactly("1 ERROR gRPC status DEADLINE_EXCEEDED");
     }
 
     @Test

@@ -75,6 +75,31 @@ class FloodTest {
         assertThat(report.getIncomplete()).isTrue();
     }
 
+    /** Requests of HTTP/2. */
+    private static String streams(int first, int count) {
+        StringBuilder frames = new StringBuilder();
+        for (int id = first; id < first + 2 * count; id += 2) {
+            frames.append("\0\0\1\1\5\0\0")
+                    .append((char) (id >> 8))
+                    .append((char) (id & 0xff))
+                    .append('\202');
+        }
+        return frames.toString();
+    }
+
+    @Test
+    void streamsAreLimitedAndTheirRoomIsFreed() {
+        Flow flow = network.flow();
+        for (int opened = 0; opened < WireLimits.CONNECTION_STREAMS_MAX + 100; opened += 50) {
+            flow.ask(streams(1 + 2 * opened, 50));
+        }
+
+        assertThat(network.window().getIncomplete()).isTrue();
+        assertThat(network.table.streams).isEqualTo(WireLimits.CONNECTION_STREAMS_MAX);
+        flow.serverResets();
+        assertThat(network.table.streams).isZero();
+    }
+
     @Test
     @Tag("slow")
     void allFloodsAtOnceFitIntoTheHelpersHeap() throws Exception {
@@ -133,6 +158,10 @@ class FloodTest {
             Endpoint resolver = near(i % 800, 50_000);
             network.send(Network.udp(resolver, near(0, 53), Network.dns(i, name, -1)), 0);
             network.send(Network.udp(near(0, 53), resolver, Network.dns(i, name, i % 4 == 0 ? 3 : 0)), 0);
+            if (i % 2 == 0) {
+                network.flow(stranger(), end("fd00::1", 1 + random.nextInt(5_000)))
+                        .ask(streams(1, 4));
+            }
             network.flow(stranger(), end("fd00::1", 1 + random.nextInt(5_000)))
                     .ask("P\0\0\0\20a\0SELECT 1\0\0\0" + "B\0\0\0\15\0a\0\0\0\0\0\0\0".repeat(32))
                     .reply("E\0\0\0\53SERROR\0C5" + (1_000 + random.nextInt(9_000)) + "\0M" + letters(21) + "\0\0");

@@ -1,0 +1,39 @@
+package io.gossamer.calls.protocol;
+
+import io.gossamer.proto.CallFailures;
+
+/**
+ * What a recogniser may say of a connection that carries many calls at once. Each stream has turns of its own, and what is said of an
+ * unknown stream is ignored.
+ */
+public interface Streams {
+    /** The client begins a stream, whose first call now waits. */
+    void open(int stream);
+
+    /** The client has sent more. After an answer, that begins the next call. */
+    void ask(int stream);
+
+    /** The client will send no more, so it is sure to expect an answer to a call that waits. */
+    void finishRequest(int stream);
+
+    /** A successful answer is likely to hold a message. */
+    void expectMessage(int stream);
+
+    boolean expectsMessage(int stream);
+
+    void succeed(int stream);
+
+    /** Also ends the stream. */
+    void fail(int stream, CallFailures.Kind kind, String code);
+
+    /** The client has given the stream up. */
+    void abandon(int stream);
+
+    /** Ends the stream, and counts nothing. */
+    void forget(int stream);
+
+    void forgetAfter(int stream);
+
+    /** The server has sent something that was not captured, so any call that waits may have been answered. */
+    void doubtAll();
+}

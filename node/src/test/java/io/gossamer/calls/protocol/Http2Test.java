@@ -1,0 +1,142 @@
+package io.gossamer.calls.protocol;
+
+import static io.gossamer.calls.wire.Network.failures;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.calls.wire.Flow;
+import io.gossamer.calls.wire.Network;
+import io.gossamer.proto.CallCounts;
+import io.gossamer.topology.Latencies;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2HeadersEncoder;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the transcripts do not have, written from RFC 9113. */
+class Http2Test {
+    private static final String MESSAGE = "\0\0\0\0\2hi";
+
+    /** The status 200, and an entry of the table. */
+    private static final String INDEXED = "\210\276";
+
+    private final Network network = new Network();
+    private final Flow flow = network.flow();
+
+    private static String frame(int type, int flags, int stream, String content) {
+        return "\0" + (char) (content.length() >> 8) + (char) (content.length() & 0xff) + (char) type + (char) flags
+                + "\0\0\0" + (char) stream + content;
+    }
+
+    private static String call(int stream) {
+        return frame(1, 4, stream, "\203") + frame(0, 1, stream, MESSAGE);
+    }
+
+    private static String answer(int stream, String message) {
+        return frame(1, 4, stream, INDEXED) + frame(0, 0, stream, message) + frame(1, 5, stream, "\277");
+    }
+
+    private void assertCounts(int succeeded, int waiting, String... failures) {
+        CallCounts counts = network.counts();
+        assertThat(failures(counts)).containsExactlyInAnyOrder(failures);
+        assertThat(counts.getSucceeded()).isEqualTo(succeeded);
+        assertThat(Latencies.count(counts.getWaits())).isEqualTo(waiting);
+    }
+
+    /** Netty uses Huffman's code for texts of at least this length. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 512})
+    void findsEachStatusThatNettyEncodes(int huffmanLength) throws Http2Exception {
+        Random random = new Random(1);
+        HeaderBlocks blocks = new HeaderBlocks();
+        Http2HeadersEncoder encoder =
+                new DefaultHttp2HeadersEncoder(Http2HeadersEncoder.NEVER_SENSITIVE, false, 64, huffmanLength);
+        encoder.configuration().maxHeaderTableSize(2_000);
+        for (int i = 0; i < 2_000; i++) {
+            int http = random.nextBoolean() ? 200 : 100 + random.nextInt(500);
+            int grpc = random.nextInt(17);
+            Http2Headers headers = new DefaultHttp2Headers()
+                    .status(Integer.toString(http))
+                    .add("x-milliseconds", Integer.toString(random.nextInt(20)))
+                    .add("grpc-status", Integer.toString(grpc))
+                    .add("grpc-message", "why ".repeat(random.nextInt(60)));
+            ByteBuf encoded = Unpooled.buffer();
+            encoder.encodeHeaders(1, headers, encoded);
+            byte[] bytes = encoded.toString(ISO_8859_1).getBytes(ISO_8859_1);
+
+            blocks.read(new Segment().set(bytes, 0, bytes.length, bytes.length, true), 0, bytes.length);
+
+            assertThat(blocks.httpStatus()).isEqualTo(http);
+            assertThat(blocks.grpcStatus()).isEqualTo(grpc);
+        }
+    }
+
+    @Test
+    void aCallWithoutAMessageIsRejectedIfItsStatusIsUnknown() {
+        flow.ask(call(101)).reply(answer(101, MESSAGE));
+        flow.ask(call(103)).reply(frame(1, 5, 103, INDEXED));
+        flow.ask(frame(1, 5, 105, "\202")).reply(frame(1, 5, 105, INDEXED));
+
+        assertCounts(2, 0, "1 REJECTED a gRPC status and no message");
+    }
+
+    @Test
+    void answersBeyondTheCapturedBytesAreNoHang() {
+        flow.ask(call(1) + call(3) + call(5)).reply(answer(1, "x".repeat(2_000)) + answer(3, MESSAGE));
+        flow.reply(frame(1, 5, 5, "\216")).ask(call(7));
+
+        assertCounts(2, 1, "1 ERROR 500");
+    }
+
+    @Test
+    void anEntryIsUnknownOnceOthersMayHaveBeenAddedUnseen() {
+        flow.ask(call(1)).reply(frame(1, 5, 1, "\210@\13grpc-status\00214"));
+        flow.ask(call(3)).reply(frame(1, 4, 3, "\210") + frame(0, 0, 3, "x".repeat(2_000)) + frame(1, 5, 3, "~\0010"));
+        flow.ask(frame(1, 5, 5, "\202")).reply(frame(1, 5, 5, INDEXED));
+
+        assertCounts(2, 0, "1 ERROR gRPC status UNAVAILABLE");
+    }
+
+    @Test
+    void pingsAndHeadersAreNoAnswer() {
+        flow.ask(call(1) + call(3)).reply(frame(1, 4, 1, INDEXED)).reply(frame(6, 0, 0, "12345678"));
+        assertCounts(0, 2);
+
+        flow.ask(frame(3, 0, 1, "\0\0\0\10")).serverCloses();
+        assertCounts(0, 0, "1 ABANDONED", "1 DROPPED");
+    }
+
+    @Test
+    void callsThatAServerHandsBackAsItStopsHaveNotFailed() {
+        flow.ask(call(1) + call(3)).reply(frame(7, 0, 0, "\0\0\0\1\0\0\0\0")).after(100);
+        flow.reply(answer(1, MESSAGE)).serverCloses();
+
+        assertCounts(1, 0);
+    }
+
+    @Test
+    void eachExchangeOfAnOldStreamIsACall() {
+        flow.ask(frame(0, 0, 9, MESSAGE)).reply(frame(0, 0, 9, MESSAGE)).reply(frame(0, 0, 9, MESSAGE));
+        flow.ask(frame(0, 0, 9, MESSAGE)).reply(frame(0, 0, 9, MESSAGE));
+        assertCounts(2, 0);
+
+        flow.ask(frame(0, 0, 9, MESSAGE));
+        assertCounts(2, 1);
+    }
+
+    @Test
+    void aServerThatSendsNoSettingsHangs() {
+        flow.open().ask("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n").ask(frame(4, 0, 0, ""));
+        assertCounts(0, 1);
+
+        flow.clientCloses();
+        assertCounts(0, 0, "1 ABANDONED");
+    }
+}
