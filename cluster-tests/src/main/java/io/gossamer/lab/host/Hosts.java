@@ -153,7 +153,7 @@ public final class Hosts implements AutoCloseable {
     }
 
     /** What labs whose process is gone left in the temporary directory and among the control groups. */
-    static void sweep() throws IOException {
+    static synchronized void sweep() throws IOException {
         Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
         try (Stream<Path> files = Files.list(temporary)) {
             for (Path file : files.filter(Hosts::isOrphan).toList()) {

@@ -114,7 +114,7 @@ public final class Namespaces {
     }
 
     /** What labs whose process is gone have left: namespaces, and their directories with the mounts in them. */
-    public static List<String> sweep() throws IOException {
+    public static synchronized List<String> sweep() throws IOException {
         List<String> orphans = new ArrayList<>();
         if (Files.isDirectory(DIRECTORY)) {
             try (Stream<Path> files = Files.list(DIRECTORY)) {
