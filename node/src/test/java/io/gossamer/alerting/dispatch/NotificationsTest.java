@@ -59,6 +59,21 @@ class NotificationsTest {
     }
 
     @Test
+    void aFirstMessageBeginsWithItsCause() {
+        AlertRecord.Builder alert =
+                AlertRecord.newBuilder().setRule("root_cause").setSummary("Redis has stopped.");
+        alert.addLateFailuresBuilder().setText("wiki is failing").setAddedStateNanos(5);
+        NotificationRecord first = NotificationRecord.newBuilder()
+                .setSequence(1)
+                .setTransition("firing")
+                .build();
+
+        AlertNotification page = Notifications.of(alert.build(), first, "", "");
+
+        assertThat(page.getSummary()).isEqualTo("Redis has stopped; wiki is failing");
+    }
+
+    @Test
     void aQuotedAddressDoesNotLeaveTheMeshButALabelDoes() {
         String quoted = "shop reports \"Duplicate entry 'ann@example.org' for key 'email'\"";
         AlertRecord.Builder alert = AlertRecord.newBuilder().setSummary(quoted).putLabels("owner", "ops@example.org");

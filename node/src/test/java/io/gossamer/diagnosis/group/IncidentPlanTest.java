@@ -812,6 +812,19 @@ class IncidentPlanTest {
     }
 
     @Test
+    void anIncidentNamesTheCallsThatItsCauseDoesNotExplain() throws Exception {
+        connect("db", "cache");
+        incident("db");
+        for (String server : List.of("db", "cache")) {
+            slow(server).setCauseId("incident db").getDetailsBuilder().setLostCalls("calls to " + server);
+        }
+
+        evaluate(60, twice(cause("db", 0, "db")));
+
+        assertThat(links.plan().victims()).containsOnlyKeys("service_latency cache");
+    }
+
+    @Test
     void replicasThatCrashTogetherPageOnce() throws Exception {
         Detection[] crashes = Stream.of("h1", "h2")
                 .map(host -> new Detection(

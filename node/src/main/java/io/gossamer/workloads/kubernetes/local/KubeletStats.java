@@ -80,7 +80,7 @@ final class KubeletStats implements AutoCloseable {
         }
     }
 
-    private void read(Reader summary) throws IOException {
+    void read(Reader summary) throws IOException {
         Map<String, Long> written = new HashMap<>();
         Map<String, PodReport> found = new HashMap<>();
         JsonReader json = new JsonReader(summary);

@@ -33,6 +33,8 @@ import io.gossamer.workloads.model.Fields;
 import io.gossamer.workloads.model.Pod;
 import io.gossamer.workloads.model.ServiceIndex;
 import io.opentelemetry.proto.logs.v1.LogRecord;
+import java.io.IOException;
+import java.io.StringReader;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -59,6 +61,20 @@ class LocalPodsTest {
                 """))),
                 new ServiceIndex(List.of(new ClusterService(
                         "shop", "basket", List.of("10.96.0.9"), Map.of(80, "http"), Map.of("app", "cart"), Map.of()))));
+    }
+
+    @Test
+    void whatAPodHasWrittenCountsForItsWorkload() throws IOException {
+        try (KubeletStats stats = new KubeletStats()) {
+            stats.read(new StringReader("""
+                    {"node": {"nodeName": "n1"}, "pods": [
+                     {"podRef": {"name": "cart", "uid": "u1"}, "ephemeral-storage": {"capacityBytes": 9000000000, "usedBytes": 5000000000}},
+                     {"podRef": {"name": "deleted", "uid": "u2"}, "ephemeral-storage": {"usedBytes": 4096}}]}
+                    """));
+            pods.setDiskBytes(stats.diskBytes());
+        }
+
+        assertThat(pods.diskBytes()).isEqualTo(Map.of("shop/cart", 5_000_000_000L));
     }
 
     private Origin enriched(String address, String agent) {
