@@ -58,12 +58,16 @@ public final class Announcements {
     /** Every message lists the affected services. Only one that describes the cause names the service of that. */
     private static List<String> namedBy(AlertRecordOrBuilder speaker) {
         CauseSuspect cause = speaker.getCause();
-        boolean describesCause = speaker.getRule().equals(PagingLimits.INCIDENT_RULE)
-                || !cause.getHeadline().isEmpty();
         return Stream.concat(
-                        Stream.of(describesCause ? cause.getService() : ""), cause.getAffectedServicesList().stream())
+                        Stream.of(describesCause(speaker) ? cause.getService() : ""),
+                        cause.getAffectedServicesList().stream())
                 .filter(name -> !name.isEmpty())
                 .toList();
+    }
+
+    public static boolean describesCause(AlertRecordOrBuilder speaker) {
+        return speaker.getRule().equals(PagingLimits.INCIDENT_RULE)
+                || !speaker.getCause().getHeadline().isEmpty();
     }
 
     /** Has the speaker's next message name the victim of another alert, even if the speaker's own text no longer does by then. */

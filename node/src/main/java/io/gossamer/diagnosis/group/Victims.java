@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.group;
 
+import io.gossamer.alerting.paging.Announcements;
 import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.paging.PagingLimits;
 import io.gossamer.alerting.paging.Victim;
@@ -91,7 +92,7 @@ final class Victims {
         String program = SymptomAlerts.service(flood).name();
         CauseSuspect cause = lead.getCause();
         boolean mentioned = Stream.concat(
-                        Stream.of(lead.getSubject(), cause.getSubject()),
+                        Stream.of(lead.getSubject(), Announcements.describesCause(lead) ? cause.getSubject() : ""),
                         cause.getChainList().stream().map(CauseSuspect.Step::getTo))
                 .anyMatch(name -> name.equals(program) || name.startsWith(program + " on "));
         return mentioned || lead.hasClearSince()
