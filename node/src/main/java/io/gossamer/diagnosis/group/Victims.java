@@ -30,6 +30,14 @@ final class Victims {
             return incident.lead.flatMap(lead -> ofFlood(symptom, lead));
         }
         long onset = mesh.onsetNanos(symptom);
+        Optional<AlertRecord> restated = incident.symptoms.stream()
+                .filter(other -> isDueSite(other, mesh)
+                        && isTargetOf(symptom, other)
+                        && onset - mesh.onsetNanos(other) > PagingLimits.SITES_TOGETHER_NANOS)
+                .findFirst();
+        if (restated.isPresent()) {
+            return of(restated.get(), incident, mesh);
+        }
         Optional<Symptom> counts = mesh.counts(symptom);
         boolean site = mesh.isSite(symptom) || counts.filter(Symptom::entry).isPresent();
         // A target or measured calls mostly show the outage of a site once more.
@@ -42,9 +50,7 @@ final class Victims {
                 ? unexplained
                         || (site || !ofCalls)
                                 && incident.symptoms.stream()
-                                        .noneMatch(other -> mesh.isSite(other)
-                                                && !isOfCalls(other)
-                                                && Paging.isDue(other)
+                                        .noneMatch(other -> isDueSite(other, mesh)
                                                 && (isTargetOf(symptom, other)
                                                         || Math.abs(mesh.onsetNanos(other) - onset)
                                                                 <= PagingLimits.SITES_TOGETHER_NANOS))
@@ -71,6 +77,10 @@ final class Victims {
         return symptom.getRule().equals(Rules.TARGET_DOWN)
                 && site.getRule().equals(ServiceRule.ERRORS.ruleName)
                 && SymptomAlerts.service(symptom).equals(SymptomAlerts.service(site));
+    }
+
+    private static boolean isDueSite(AlertRecord alert, Mesh mesh) {
+        return mesh.isSite(alert) && !isOfCalls(alert) && Paging.isDue(alert);
     }
 
     private static boolean isOfCalls(AlertRecord symptom) {

@@ -31,7 +31,7 @@ class PagingSimulationTest {
     @ValueSource(
             longs = {
                 915, 2007, 2091, 2119, 2603, 3319, 7194, 7707, 50464, 51189, 52205, 53017, 101167, 106254, 107832,
-                112185, 114437, 117388, 123835, 125635, 128035, 148842, 149348, 156147, 170137
+                112185, 114437, 117388, 123835, 125635, 128035, 148842, 149348, 156147, 170137, 182060
             })
     void rareOverlapsKeepTheProperties(long seed) {
         Scenario scenario = Scenario.draw(seed);
