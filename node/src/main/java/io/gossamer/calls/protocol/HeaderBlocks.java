@@ -2,7 +2,8 @@ package io.gossamer.calls.protocol;
 
 /**
  * Finds the statuses in the compressed headers that one server sends (RFC 7541). Of the table that both sides build, it keeps only which
- * of the newest entries are statuses. Entries that it has not seen being added are unknown.
+ * of the newest entries are statuses. Entries that it has not seen being added are unknown. A server repeats the field that follows its
+ * status 200, so that field's index shows how many entries were added unseen.
  */
 final class HeaderBlocks {
     static final int UNKNOWN = -1;
@@ -10,6 +11,8 @@ final class HeaderBlocks {
     private static final int ENTRIES_MAX = 64;
     private static final int FIRST_DYNAMIC = 62;
     private static final int FIRST_STATUS = 8;
+    private static final int INDEXED = 0x80;
+    private static final int STATUS_OK = INDEXED + FIRST_STATUS;
     private static final int[] STATIC_STATUSES = {200, 204, 206, 304, 400, 404, 500};
 
     /** An entry is one of these plus its value, which is {@link #NO_NUMBER} if it is none of up to three digits. */
@@ -29,6 +32,11 @@ final class HeaderBlocks {
     private final short[] entries = new short[ENTRIES_MAX];
     private int newest;
     private int known;
+
+    /** The index of the field that last followed the status 200, or 0. */
+    private int anchor;
+
+    private boolean mayHaveMoved;
     private int at;
     private int httpStatus;
     private int grpcStatus;
@@ -43,25 +51,49 @@ final class HeaderBlocks {
     }
 
     /** Entries may have been added unseen, which renumbers all the others. */
-    void forget() {
-        known = 0;
+    void doubt() {
+        mayHaveMoved = true;
     }
 
     void read(Segment data, int start, int end) {
         httpStatus = UNKNOWN;
         grpcStatus = UNKNOWN;
+        int second = data.u8(start) == STATUS_OK && start + 1 < end ? data.u8(start + 1) : -1;
+        if (second >= INDEXED + FIRST_DYNAMIC && second < 0xff) {
+            align(second - INDEXED);
+        } else if (second >= 0) {
+            known = mayHaveMoved ? 0 : known;
+            mayHaveMoved = false;
+            anchor = second >> 6 == 1 ? FIRST_DYNAMIC - 1 : 0; // it is about to be added
+        }
         at = start;
         while (at >= 0 && at < Math.min(end, data.captured())) {
             readField(data);
         }
-        if (at != end) {
-            forget();
+        mayHaveMoved |= at != end;
+    }
+
+    private void align(int index) {
+        if (mayHaveMoved && (anchor == 0 || index < anchor)) {
+            known = 0;
         }
+        while (mayHaveMoved && anchor > 0 && anchor < index) {
+            add(OTHER);
+        }
+        mayHaveMoved = false;
+        anchor = index;
+    }
+
+    private void add(int field) {
+        newest = (newest + 1) % ENTRIES_MAX;
+        entries[newest] = (short) field;
+        known = Math.min(ENTRIES_MAX, known + 1);
+        anchor = anchor == 0 || anchor > FIRST_DYNAMIC + ENTRIES_MAX ? 0 : anchor + 1;
     }
 
     private void readField(Segment data) {
         int first = data.u8(at);
-        if (first >= 0x80) {
+        if (first >= INDEXED) {
             note(entry(integer(data, 7)));
         } else if (first >> 5 == 1) {
             integer(data, 5); // the table's size
@@ -72,9 +104,11 @@ final class HeaderBlocks {
             int field = name + number(data);
             note(field);
             if (added) {
-                newest = (newest + 1) % ENTRIES_MAX;
-                entries[newest] = (short) field;
-                known = Math.min(ENTRIES_MAX, known + 1);
+                // Unseen entries may lie between this one and the others.
+                known = mayHaveMoved ? 0 : known;
+                anchor = mayHaveMoved ? 0 : anchor;
+                mayHaveMoved = false;
+                add(field);
             }
         }
     }
@@ -91,7 +125,7 @@ final class HeaderBlocks {
     private int entry(int index) {
         int age = index - FIRST_DYNAMIC;
         if (age >= 0) {
-            return age < known ? entries[Math.floorMod(newest - age, ENTRIES_MAX)] : OTHER;
+            return age < known && !mayHaveMoved ? entries[Math.floorMod(newest - age, ENTRIES_MAX)] : OTHER;
         }
         int status = index - FIRST_STATUS;
         return status >= 0 && status < STATIC_STATUSES.length ? HTTP + STATIC_STATUSES[status] : OTHER;

@@ -47,6 +47,10 @@ final class Http2 implements Recogniser {
     private int firstStream = Integer.MAX_VALUE;
 
     private int lastStream;
+    private boolean carriesGrpc;
+
+    /** A bit for each length that the uncaptured end of a reply has had while no other call waited. Such an end holds only trailers. */
+    private long usualEnds;
 
     static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
         if (!fromClient || !(data.has(0, PREFACE) || (!opening && beginsCall(data)))) {
@@ -142,12 +146,16 @@ final class Http2 implements Recogniser {
             lastStream = stream;
             firstStream = Math.min(firstStream, stream);
             streams.open(stream);
+            if (carriesGrpc && !has(data, frame, END_STREAM)) {
+                streams.expectMessage(stream);
+            }
         } else if (type == DATA && end(data, frame) > frame + HEADER) {
             if (stream < firstStream && isMessage(data, frame) && !has(data, frame, END_STREAM)) {
                 streams.open(stream);
             }
             streams.ask(stream);
             if (isMessage(data, frame)) {
+                carriesGrpc = true;
                 streams.expectMessage(stream);
             }
         }
@@ -164,8 +172,17 @@ final class Http2 implements Recogniser {
         }
         nextReply = next(data, at);
         if (nextReply == Position.UNKNOWN) {
-            headers.forget();
-            turn.streams().doubtAll();
+            headers.doubt();
+            noteUnseenEnd(at == Position.UNKNOWN ? Long.SIZE : data.length() - at, turn.streams());
+        }
+    }
+
+    private void noteUnseenEnd(int length, Streams streams) {
+        long bit = length < Long.SIZE ? 1L << length : 0;
+        if (!streams.hasWaitingCall()) {
+            usualEnds |= bit;
+        } else {
+            streams.doubtAll((usualEnds & bit) == 0);
         }
     }
 
@@ -174,6 +191,7 @@ final class Http2 implements Recogniser {
         int content = frame + HEADER;
         switch (data.u8(frame + 3)) {
             case DATA -> {
+                carriesGrpc |= isMessage(data, frame);
                 streams.succeed(stream);
                 if (has(data, frame, END_STREAM)) {
                     streams.forget(stream);
@@ -193,7 +211,7 @@ final class Http2 implements Recogniser {
                     streams.forgetAfter((int) (data.u32(content) & Integer.MAX_VALUE));
                 }
             }
-            case PUSH_PROMISE -> headers.forget();
+            case PUSH_PROMISE -> headers.doubt();
             default -> {}
         }
     }
@@ -205,17 +223,18 @@ final class Http2 implements Recogniser {
         int start = frame + HEADER + (has(data, frame, PADDED) ? 1 : 0) + (has(data, frame, PRIORITY) ? 5 : 0);
         headers.read(data, start, end(data, frame) - padding);
         if (!has(data, frame, END_HEADERS)) {
-            headers.forget();
+            headers.doubt();
         }
         int http = headers.httpStatus();
         int grpc = headers.grpcStatus();
         if (http >= 400 && http < 600) {
             streams.fail(stream, Http.kindOf(http), Integer.toString(http));
-        } else if (grpc > 0 && grpc < GRPC_STATUSES.size()) {
+        } else if (has(data, frame, END_STREAM) && grpc > 0 && grpc < GRPC_STATUSES.size()) {
             String name = GRPC_STATUSES.get(grpc);
             streams.fail(stream, SERVER_FAULTS.contains(name) ? Kind.ERROR : Kind.REJECTED, "gRPC status " + name);
         } else if (has(data, frame, END_STREAM)) {
-            if (grpc != 0 && streams.expectsMessage(stream) && end(data, frame) <= data.captured()) {
+            // A block with a status of HTTP is the stream's first, so no message can have been missed.
+            if (grpc != 0 && streams.lacksMessage(stream, http != HeaderBlocks.UNKNOWN)) {
                 streams.fail(stream, Kind.REJECTED, "a gRPC status and no message");
             }
             streams.succeed(stream);
@@ -228,6 +247,6 @@ final class Http2 implements Recogniser {
         nextRequest = Position.UNKNOWN;
         nextReply = Position.UNKNOWN;
         firstStream = Integer.MAX_VALUE;
-        headers.forget();
+        headers.doubt();
     }
 }

@@ -19,7 +19,10 @@ public interface Streams {
     /** A successful answer is likely to hold a message. */
     void expectMessage(int stream);
 
-    boolean expectsMessage(int stream);
+    /** Whether a message is expected and has not come. One may have come unseen, unless the caller is sure. */
+    boolean lacksMessage(int stream, boolean sure);
+
+    boolean hasWaitingCall();
 
     void succeed(int stream);
 
@@ -34,6 +37,10 @@ public interface Streams {
 
     void forgetAfter(int stream);
 
-    /** The server has sent something that was not captured, so any call that waits may have been answered. */
-    void doubtAll();
+    /**
+     * The server has sent something that was not captured, so any call that waits may have been answered.
+     *
+     * @param likely whether those calls are to be taken as answered. Otherwise they wait on, but not for ever.
+     */
+    void doubtAll(boolean likely);
 }

@@ -4,6 +4,7 @@ import io.gossamer.calls.protocol.Streams;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.topology.CallTotals;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -27,7 +28,12 @@ final class StreamCalls implements Streams {
     private final NavigableMap<Integer, Stream> open = new TreeMap<>();
     private long calls;
 
+    private int waiting;
+
     /** The calls up to this one may have been answered beyond the captured bytes. */
+    private long passed;
+
+    /** Those up to this one probably have. */
     private long doubted;
 
     /** The calls up to this one may have been answered in packets that were missed. */
@@ -54,6 +60,7 @@ final class StreamCalls implements Streams {
     }
 
     private void begin(Stream stream) {
+        waiting++;
         stream.waits = true;
         stream.call = ++calls;
         stream.beganMicros = conversation.nowMicros();
@@ -95,17 +102,21 @@ final class StreamCalls implements Streams {
     }
 
     @Override
-    public boolean expectsMessage(int id) {
+    public boolean lacksMessage(int id, boolean sure) {
         Stream stream = open.get(id);
-        return stream != null && stream.expectsMessage && !stream.answered && stream.call > doubted;
+        return stream != null && stream.expectsMessage && (sure || (!stream.answered && stream.call > doubted));
+    }
+
+    @Override
+    public boolean hasWaitingCall() {
+        return waiting > 0;
     }
 
     @Override
     public void succeed(int id) {
         Stream stream = open.get(id);
         if (stream != null && stream.waits) {
-            stream.waits = false;
-            stream.answered = true;
+            answer(stream);
             end(stream).addSuccesses("", 1);
             if (stream.finished) {
                 forget(id);
@@ -125,7 +136,8 @@ final class StreamCalls implements Streams {
     @Override
     public void abandon(int id) {
         Stream stream = open.get(id);
-        if (stream != null && isUnanswered(stream)) {
+        // A client does not reset a stream that has ended.
+        if (stream != null && stream.finished && waited(stream) >= WireLimits.GOODBYE) {
             fail(id, CallFailures.Kind.ABANDONED, "");
         }
         forget(id);
@@ -133,19 +145,22 @@ final class StreamCalls implements Streams {
 
     @Override
     public void forget(int id) {
-        table.streams -= open.remove(id) == null ? 0 : 1;
+        Stream stream = open.remove(id);
+        if (stream != null) {
+            table.streams--;
+            waiting -= stream.waits ? 1 : 0;
+        }
     }
 
     @Override
     public void forgetAfter(int id) {
-        NavigableMap<Integer, Stream> later = open.tailMap(id, false);
-        table.streams -= later.size();
-        later.clear();
+        List.copyOf(open.tailMap(id, false).keySet()).forEach(this::forget);
     }
 
     @Override
-    public void doubtAll() {
-        doubted = calls;
+    public void doubtAll(boolean likely) {
+        doubted = likely ? calls : doubted;
+        passed = calls;
     }
 
     void doubtWaits() {
@@ -155,6 +170,7 @@ final class StreamCalls implements Streams {
     void clear() {
         table.streams -= open.size();
         open.clear();
+        waiting = 0;
     }
 
     void onClose(boolean byServer) {
@@ -170,22 +186,32 @@ final class StreamCalls implements Streams {
     /** Adds the calls that wait to the window. One whose answer was probably not captured counts as a success, without a latency. */
     void endWindow(boolean resending) {
         CallTotals row = conversation.row();
-        int waiting = 0;
+        int sure = 0;
         for (Stream stream : open.values()) {
-            if (stream.waits && stream.call <= doubted && waited(stream) >= WireLimits.SHORT_LIFE) {
-                stream.waits = false;
-                stream.answered = true;
+            if (stream.waits && wasAnsweredUnseen(stream)) {
+                answer(stream);
                 conversation.addTurn();
                 row.addSuccesses("", 1);
             } else if (stream.waits && stream.call > Math.max(doubted, unsure) && waited(stream) > 0) {
                 row.waits().add(conversation.nowMicros() - stream.beganMicros, 1);
-                waiting++;
+                sure++;
             }
         }
-        row.numbers().setUnacknowledged(row.numbers().getUnacknowledged() + (resending ? waiting : 0));
+        row.numbers().setUnacknowledged(row.numbers().getUnacknowledged() + (resending ? sure : 0));
         table.streams -= open.size();
         open.values().removeIf(stream -> stream.finished && !stream.waits);
         table.streams += open.size();
+    }
+
+    private boolean wasAnsweredUnseen(Stream stream) {
+        return stream.call <= passed
+                && waited(stream) >= (stream.call <= doubted ? WireLimits.SHORT_LIFE : WireLimits.UNSEEN_ANSWER);
+    }
+
+    private void answer(Stream stream) {
+        stream.waits = false;
+        stream.answered = true;
+        waiting--;
     }
 
     private boolean isUnanswered(Stream stream) {

@@ -71,6 +71,9 @@ public final class WireLimits {
     /** A connection that is older than this is looked up by its own socket. */
     static final long SHORT_LIFE = 1_000_000;
 
+    /** A stream stops waiting after this time if its answer could have been in bytes that were not captured. */
+    static final long UNSEEN_ANSWER = 600_000_000;
+
     /** A connection that is idle for this long is forgotten, and found again with its next packet. */
     static final long IDLE = 900_000_000;
 

@@ -96,12 +96,34 @@ class Http2Test {
     }
 
     @Test
-    void anEntryIsUnknownOnceOthersMayHaveBeenAddedUnseen() {
-        flow.ask(call(1)).reply(frame(1, 5, 1, "\210@\13grpc-status\00214"));
-        flow.ask(call(3)).reply(frame(1, 4, 3, "\210") + frame(0, 0, 3, "x".repeat(2_000)) + frame(1, 5, 3, "~\0010"));
-        flow.ask(frame(1, 5, 5, "\202")).reply(frame(1, 5, 5, INDEXED));
+    void entriesThatAreAddedUnseenRenumberTheOthers() {
+        String large = "x".repeat(2_000);
+        flow.ask(call(1)).reply(frame(1, 5, 1, "\210_\4grpc@\13grpc-status\00214"));
+        flow.ask(call(3)).reply(frame(1, 4, 3, "\210\277") + frame(0, 0, 3, large) + frame(1, 5, 3, "~\0010"));
+        flow.ask(call(5)).reply(frame(1, 5, 5, "\210\300\277"));
+        flow.ask(call(7)).reply(frame(1, 5, 7, "\210\300\276"));
 
-        assertCounts(2, 0, "1 ERROR gRPC status UNAVAILABLE");
+        assertCounts(1, 0, "2 ERROR gRPC status UNAVAILABLE", "1 REJECTED a gRPC status and no message");
+    }
+
+    @Test
+    void aCallHangsAndTimesOutBesideLargeReplies() {
+        String large = "x".repeat(2_000);
+        flow.ask(call(1)).reply(answer(1, large));
+        flow.ask(call(3)).ask(call(5)).reply(answer(5, large));
+        assertCounts(2, 1);
+
+        flow.ask(frame(3, 0, 3, "\0\0\0\10"));
+        assertCounts(2, 0, "1 ABANDONED");
+    }
+
+    @Test
+    void aRequestWithLargeHeadersCanBeRejected() {
+        String request = frame(1, 4, 3, "x".repeat(2_000)) + frame(0, 1, 3, MESSAGE);
+        flow.ask(call(1)).reply(answer(1, MESSAGE));
+        flow.ask(request).reply(frame(1, 5, 3, INDEXED));
+
+        assertCounts(1, 0, "1 REJECTED a gRPC status and no message");
     }
 
     @Test
