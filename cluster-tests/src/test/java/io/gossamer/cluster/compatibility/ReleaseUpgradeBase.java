@@ -42,6 +42,13 @@ abstract class ReleaseUpgradeBase extends ClusterTest {
         node.useLauncher(version).start();
         awaitMesh();
         assertThat(node.dataDir()).isDirectoryNotContaining("regex:.*(corrupt|quarantine).*");
+        if (!version.equals(released)) {
+            assertObserverIsOff(node);
+        }
+    }
+
+    static void assertObserverIsOff(DaemonProcess node) {
+        Cli.awaitOutput(node, "status", "not measured; to measure them");
     }
 
     void awaitMesh() {

@@ -77,6 +77,7 @@ class RollingUpgradeIT extends ClusterTest {
             for (DaemonProcess node : mesh.daemons()) {
                 addSilence(node);
                 restartAndCompare(node, launcher());
+                ReleaseUpgradeBase.assertObserverIsOff(node);
             }
 
             for (String command : READ_COMMANDS) {

@@ -59,7 +59,9 @@ class TutorialIT {
             web.sh("systemctl set-environment GOSSAMER_JAVA_OPTS=" + Kernel.USUAL);
 
             assertThat(follow("Start a site")).contains("Visit 1");
-            assertThat(follow("Install Gossamer")).contains("nginx", "Redis", "shop");
+            assertThat(follow("Install Gossamer"))
+                    .contains("nginx", "Redis", "shop")
+                    .containsPattern("php\\S* +Redis +redis +\\d");
             follow("Break the site");
             awaitQuotedPage(60);
             assertThat(follow("Read the explanation")).contains("Redis on web-1", "RedisException", "gsm_");
