@@ -456,18 +456,21 @@ public final class Topology {
             if (!owners.isEmpty()) {
                 return owners;
             }
-            Stream<Entity> known = Stream.concat(Stream.of(caller), servicesOf(caller).stream())
-                    .flatMap(this::resolvedCalls);
+
             Stream<Entity> likely = resolvedCalls(Entity.host(caller.node()))
                     .filter(callee -> caller.is(Entity.Kind.INSTANCE)
                             && mayCall(caller, callee)
                             && !isCalledOnlyByOthers(callee, caller));
-            List<Entity> seen = Stream.concat(known, likely)
+            List<Entity> seen = Stream.concat(surelyCalledBy(caller), likely)
                     .filter(callee -> !callee.equals(caller))
                     .distinct()
                     .toList();
             return seen.isEmpty() ? likelyInNamespace(caller) : seen;
         });
+    }
+
+    private Stream<Entity> surelyCalledBy(Entity caller) {
+        return Stream.concat(Stream.of(caller), servicesOf(caller).stream()).flatMap(this::resolvedCalls);
     }
 
     /** Whether measured calls show other programs of the caller's host to use a callee, and the caller to use only others. */
@@ -572,6 +575,16 @@ public final class Topology {
         Deque<Entity> open = new ArrayDeque<>(seen);
         while (!open.isEmpty()) {
             calledBy(open.remove()).stream().filter(seen::add).forEach(open::add);
+        }
+        return seen;
+    }
+
+    /** These entities, and what they reach by calls whose caller is known. */
+    public Set<Entity> sureReach(Collection<Entity> starts) {
+        Set<Entity> seen = new LinkedHashSet<>(starts);
+        Deque<Entity> open = new ArrayDeque<>(seen);
+        while (!open.isEmpty()) {
+            surelyCalledBy(open.remove()).filter(seen::add).forEach(open::add);
         }
         return seen;
     }

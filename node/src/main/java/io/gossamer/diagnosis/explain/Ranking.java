@@ -307,19 +307,37 @@ public final class Ranking {
                 .toList();
         for (ServiceId service : untraced) {
             known.keySet()
-                    .forEach(other -> reaches.computeIfAbsent(other, first -> topology.reach(Entity.service(other))));
+                    .forEach(other -> reaches.computeIfAbsent(
+                            other,
+                            first -> view(other).isOfCalls()
+                                    ? view(other).reach()
+                                    : topology.reach(Entity.service(other))));
             Integer number = numbers.computeIfAbsent(service, first -> -1 - numbers.size());
             reaches.forEach((other, reach) -> {
                 Integer joined = numbers.get(other);
                 if (joined != null
                         && !joined.equals(number)
                         && !areSeparateSites(service, other, complaints)
-                        && !Collections.disjoint(reach, reaches.getOrDefault(service, Set.of()))) {
+                        && meet(service, reaches.getOrDefault(service, Set.of()), other, reach)) {
                     numbers.replaceAll((each, own) -> own.equals(joined) ? number : own);
                 }
             });
         }
         return numbers;
+    }
+
+    private SiteView view(ServiceId service) {
+        return new SiteView(topology, Entity.service(service));
+    }
+
+    /** Where calls are measured, it is not enough that a program could be behind a call of its host. */
+    private boolean meet(ServiceId one, Set<Entity> reach, ServiceId other, Set<Entity> otherReach) {
+        return !Collections.disjoint(reach, otherReach)
+                && (!(view(one).isOfCalls() || view(other).isOfCalls())
+                        || !Collections.disjoint(
+                                view(one).sureReach(), view(other).sureReach())
+                        || !Collections.disjoint(view(one).openToGuesses(), otherReach)
+                        || !Collections.disjoint(view(other).openToGuesses(), reach));
     }
 
     /** A fault of their common server would have hit both at once. */

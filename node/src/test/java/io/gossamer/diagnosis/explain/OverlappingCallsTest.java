@@ -87,6 +87,45 @@ class OverlappingCallsTest {
         assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
     }
 
+    private void getsStatus(Entity caller, String server, Entity callee, String status) {
+        facts.add(caller, Edge.Kind.CALLS, callee, NOW);
+        facts.add(
+                seen(caller, Kind.BAD_STATUS).quoting("answers with " + status).pointingAt(callee));
+        facts.add(Entity.service(server), Edge.Kind.MEASURED_AT, caller, NOW);
+        facts.add(Entity.service(server), Edge.Kind.CALLED_AT, callee, NOW);
+        complain(Entity.service(server), server);
+    }
+
+    @Test
+    void serversThatCouldBothBeBehindACallOfTheirHostAreNotConnected() {
+        facts.add(Entity.host("h2"), Edge.Kind.CALLS, Entity.endpoint("h2", "203.0.113.9", 9999), NOW);
+        Map.of(ORDERS, 7001, CARTS, 7002).forEach((caller, port) -> {
+            String server = "server" + port;
+            facts.add(Entity.instance("h2", server), Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", port), NOW);
+            getsStatus(caller, server, Entity.endpoint("h1", "h2", port), "gRPC status INTERNAL");
+        });
+
+        assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aStrayCallOfTheirHostDoesNotConnectAServerWithAStore() {
+        facts.add(Entity.host("h2"), Edge.Kind.CALLS, Entity.endpoint("h2", "h2", 5432), NOW);
+        facts.add(Entity.instance("h2", "routing"), Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", 7001), NOW);
+        getsStatus(CARTS, "routing", Entity.endpoint("h1", "h2", 7001), "gRPC status INTERNAL");
+        fails(ORDERS, "PostgreSQL", TO_DB, "no such column", 50);
+
+        assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void theStatusOfAnOutsideServerIsACause() {
+        getsStatus(ORDERS, "fx.example", Entity.endpoint("h1", "203.0.113.9", 80), "status 429");
+
+        assertThat(explain().causes()).singleElement().matches(Cause::isConfident);
+        assertThat(causesOf("fx.example")).singleElement().asString().contains("203.0.113.9", "status 429");
+    }
+
     @Test
     void eachServerOfOneCallerHasItsOwnCause() {
         fails(ORDERS, "PostgreSQL", TO_DB, "no such column", 500);

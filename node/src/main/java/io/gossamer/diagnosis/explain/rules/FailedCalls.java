@@ -17,7 +17,7 @@ final class FailedCalls implements EntityRule {
     public Stream<? extends Finding> find(Entity entity, Scene scene) {
         return scene.pointers(entity, Kind.TURNED_AWAY, Kind.REJECTED, Kind.BAD_STATUS)
                 .map(pointer -> {
-                    Fault shown = pointer.fault(mechanism(pointer.seen()));
+                    Fault shown = pointer.fault(mechanism(pointer.seen(), isOutside(pointer.callee(), scene)));
                     if (pointer.seen().is(Kind.REJECTED)
                             && scene.trigger(entity).isPresent()
                             && scene.trigger(pointer.callee()).isEmpty()) {
@@ -41,9 +41,16 @@ final class FailedCalls implements EntityRule {
         return seen.quotation().endsWith("\"");
     }
 
-    private static Mechanism mechanism(Observation seen) {
+    private static boolean isOutside(Entity callee, Scene scene) {
+        return callee.is(Entity.Kind.ENDPOINT) && scene.topology.hostOf(callee).isEmpty();
+    }
+
+    /** A bare status may pass on another server's fault. Outside the mesh, nothing more can be seen. */
+    private static Mechanism mechanism(Observation seen, boolean outside) {
         if (seen.is(Kind.BAD_STATUS)) {
-            return Mechanism.FAILING;
+            return !outside
+                    ? Mechanism.FAILING
+                    : seen.quotation().contains("status 429") ? Mechanism.LIMIT : Mechanism.ERROR;
         }
         if (!isQuotation(seen) && seen.quotation().contains("certificate")) {
             return Mechanism.CERTIFICATE;

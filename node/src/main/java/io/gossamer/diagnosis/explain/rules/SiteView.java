@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -30,7 +31,7 @@ public record SiteView(Topology topology, Entity symptom) {
     public Set<Entity> reach() {
         List<Entity> servers = topology.resolve(symptom);
         List<Entity> starts = topology.starts(symptom);
-        if (starts.stream().anyMatch(this::onlyMeasures)) {
+        if (isOfCalls()) {
             Set<Entity> reach = new HashSet<>(starts);
             Stream.concat(starts.stream().filter(start -> !onlyMeasures(start)), topology.calledAs(symptom).stream())
                     .forEach(callee -> reach.addAll(topology.reach(callee)));
@@ -44,6 +45,31 @@ public record SiteView(Topology topology, Entity symptom) {
                 .flatMap(server -> calledBy(server).stream())
                 .forEach(callee -> reach.addAll(topology.reach(callee)));
         return reach;
+    }
+
+    public boolean isOfCalls() {
+        return topology.starts(symptom).stream().anyMatch(this::onlyMeasures);
+    }
+
+    /** What it is known to involve, without guessing who makes a host's calls. A host, or all outside clients, are not one caller. */
+    public Set<Entity> sureReach() {
+        List<Entity> starts = topology.starts(symptom);
+        Set<Entity> reach = topology.sureReach(Stream.concat(
+                        starts.stream().filter(start -> !onlyMeasures(start)), topology.calledAs(symptom).stream())
+                .toList());
+        starts.stream().filter(start -> start.is(Entity.Kind.INSTANCE)).forEach(reach::add);
+        return reach;
+    }
+
+    /** Where a guess may lead another symptom to this one. If unnamed callers used its server, their calls would fail too. */
+    public Set<Entity> openToGuesses() {
+        List<Entity> callers =
+                topology.starts(symptom).stream().filter(this::onlyMeasures).toList();
+        return callers.isEmpty() || callers.stream().anyMatch(caller -> caller.is(Entity.Kind.HOST))
+                ? sureReach()
+                : callers.stream()
+                        .filter(caller -> caller.is(Entity.Kind.INSTANCE))
+                        .collect(Collectors.toSet());
     }
 
     Stream<Observation> about(Entity entity) {
