@@ -95,19 +95,26 @@ public final class Paging {
             return new Outcome.Held(deadline, awaited.get().what(), Optional.empty());
         }
         boolean ahead = true;
+        Optional<Outcome> forUnsent = Optional.empty();
         for (AlertRecord other : incident) {
             ahead &= !other.getId().equals(alert.getId());
             if (mayStandFor(other, alert, receiver) && isOver(other, alert, receiver)) {
                 return new Outcome.Held(deadline, "its end, because " + other.getId() + " has ended", Optional.empty());
             }
             if (mayStandFor(other, alert, receiver) && isAboutToDeliver(other, alert, receiver, ahead)) {
-                return new Outcome.Held(
+                Outcome held = new Outcome.Held(
                         deadline,
                         "the delivery of " + other.getId(),
                         toBeNamed(other, alert).map(victim -> new Outcome.Speaker(other.getId(), victim)));
+                if (related.explains(other, alert)
+                        || !asSevere(other, alert, receiver).isEmpty()) {
+                    return held;
+                }
+                // It may be waiting itself, and a chain of waits would take one update for each link.
+                forUnsent = forUnsent.or(() -> Optional.of(held));
             }
         }
-        return new Outcome.Send();
+        return forUnsent.orElseGet(Outcome.Send::new);
     }
 
     /** Only an alert that has been given its cause says as much as an incident does. */
