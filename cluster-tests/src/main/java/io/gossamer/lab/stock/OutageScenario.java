@@ -60,7 +60,8 @@ public record OutageScenario(
             "kubernetes-gamma",
             "parcels",
             "office",
-            "coldchain");
+            "coldchain",
+            "invoices");
 
     private static final List<String> KEYS = List.of(
             "application",
