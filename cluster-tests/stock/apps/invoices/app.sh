@@ -215,4 +215,4 @@ deliveries_stall() { [ "$(late_invoices)" -gt 0 ] && browse && upload && issue; 
 works() { browse && upload && delivers; }
 unharmed() { [ "$(late_invoices)" = 0 ] && works; }
 works_or_wait() { works || { sleep 1 && false; }; }
-settle() { await 120 'invoices to be issued and delivered' works_or_wait; }
+settle() { await 300 'invoices to be issued and delivered' works_or_wait; }

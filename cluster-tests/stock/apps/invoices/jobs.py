@@ -2,10 +2,12 @@
 import logging
 import socket
 import struct
+import threading
 import time
 
 CAN_DO, PRE_SLEEP, JOB_CREATED, GRAB_JOB, JOB_ASSIGN, WORK_COMPLETE, WORK_FAIL, SUBMIT_JOB_BG = 1, 4, 8, 9, 11, 13, 14, 18
 HEADER = struct.Struct("!4sII")
+THREADS = 3
 
 
 def connect():
@@ -61,8 +63,7 @@ def run_next(connection, handler):
         send(connection, WORK_COMPLETE, handle, b"")
 
 
-def work(handler):
-    """Runs the jobs that have the handler's name, one at a time. A failed job goes to the end of the queue."""
+def run_all(handler):
     while True:
         try:
             with connect() as connection:
@@ -74,3 +75,9 @@ def work(handler):
         except OSError as error:
             logging.error("No connection to the job server: %s", error)
             time.sleep(2)
+
+
+def work(handler):
+    """Runs the jobs that have the handler's name. A failed job goes to the end of the queue."""
+    for _ in range(THREADS):
+        threading.Thread(target=run_all, args=[handler]).start()
