@@ -47,8 +47,10 @@ abstract class ReleaseUpgradeBase extends ClusterTest {
         }
     }
 
+    /** A daemon that does not watch its host mentions calls only if the observer is on. */
     static void assertObserverIsOff(DaemonProcess node) {
-        Cli.awaitOutput(node, "status", "not measured; to measure them");
+        Cli.awaitOutput(node, "status", "3/3 alive");
+        assertThat(Cli.at(node, "status").text()).doesNotContainPattern("(?m)^calls ++(?!not measured;)");
     }
 
     void awaitMesh() {
