@@ -257,7 +257,7 @@ final class Discovery {
                         container -> container.network, container -> proc.path(container.through.pid + "/net")));
     }
 
-    /** The program that a container is there for: its server, or else its oldest one that is no wrapper. */
+    /** The program that a container is there for: its server, or else its oldest one. A wrapper counts only if nothing else runs. */
     Optional<Family> mainProgram(Network network) {
         return network.listeners().stream()
                 .flatMap(listener -> network.owner(listener).flatMap(this::familyOf).stream())
@@ -265,7 +265,7 @@ final class Discovery {
                 .or(() -> containers.values().stream()
                         .filter(container -> container.network.equals(network))
                         .flatMap(container -> container.families.stream())
-                        .filter(family -> !KnownPrograms.isWrapper(family.command()))
-                        .min(Comparator.comparingLong(family -> family.root().startTicks)));
+                        .min(Comparator.comparing((Family family) -> KnownPrograms.isWrapper(family.command()))
+                                .thenComparingLong(family -> family.root().startTicks)));
     }
 }

@@ -66,6 +66,10 @@ final class FakeHost implements Exit.Source {
                 0);
     }
 
+    CallerNames callerNames(Pods pods) {
+        return new CallerNames(discovery, pods, Family::command);
+    }
+
     /** Lets the daemon read a process's descriptors, which are sockets with consecutive inodes. */
     void descriptors(int pid, long firstInode, int count) throws IOException {
         Path directory = Files.createDirectories(root.resolve(pid + "/fd"));

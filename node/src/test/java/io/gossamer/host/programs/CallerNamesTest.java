@@ -1,0 +1,31 @@
+package io.gossamer.host.programs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.inventory.Pods;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CallerNamesTest {
+    private static final String GROUP = "/kubepods/pod%1$.32s/%1$s".formatted("a".repeat(64));
+    private static final Pods PODS = uid -> Optional.of(
+            new Pods.Identity("shop", "reader", "reader-1", "reader", List.of("10.0.0.6"), Map.of(), List.of()));
+
+    @Test
+    void aPodThatRunsOnlyAScriptIsStillACaller(@TempDir Path directory) throws IOException {
+        FakeHost host = new FakeHost(directory);
+        host.process(600, "sh", 0, GROUP);
+        host.write("600/net/tcp", "heading\n");
+        host.pass(20);
+        assertThat(host.callerNames(PODS).of(List.of()).byAddress()).isEqualTo(Map.of("10.0.0.6", "sh"));
+
+        host.process(601, "importer", 0, GROUP);
+        host.pass(20);
+        assertThat(host.callerNames(PODS).of(List.of()).byAddress()).isEqualTo(Map.of("10.0.0.6", "importer"));
+    }
+}
