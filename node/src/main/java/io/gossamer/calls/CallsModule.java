@@ -103,6 +103,16 @@ public final class CallsModule implements NodeModule {
         return reader.isObserving(context.clock().wallMillis());
     }
 
+    /** The one step that would get this host's calls measured, or an empty string if they are. */
+    public String fix() {
+        return status.fix();
+    }
+
+    /** Whether this is a pod that leaves its node to the agent there. */
+    public boolean isBesideAgent() {
+        return installation == Installation.CHART && !wanted;
+    }
+
     @Override
     public void register(Registry registry) {
         parties.register(registry.rpcs());

@@ -206,9 +206,12 @@ final class Modules implements AutoCloseable {
         telemetry.hostLogs().subscribe(hostWatch.journal()::add);
         telemetry.deletedLogs().subscribe(hostWatch.journal()::forget);
         traceQuery.showPrograms(hostWatch.directory());
+        CallsModule observer =
+                new CallsModule(context, membership, replication, hostWatch, hostWatch.directory(), callWindows);
         CallQueryModule callQuery = add(new CallQueryModule(
                 context,
                 membership,
+                observer,
                 callWindows,
                 hostWatch.directory(),
                 metrics.stored(),
@@ -230,7 +233,7 @@ final class Modules implements AutoCloseable {
                 context, membership, replication, alerting.detectors(), hostWatch, telemetry, changes.log()));
         WorkloadsModule workloads =
                 add(new WorkloadsModule(context, membership, alerting.detectors(), kubernetes, docker));
-        add(new CallsModule(context, membership, replication, hostWatch, hostWatch.directory(), callWindows));
+        add(observer);
         add(new JobsModule(context, membership, replication, alerting.detectors(), telemetry::requireSender));
 
         TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));

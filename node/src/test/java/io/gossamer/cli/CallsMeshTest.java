@@ -98,7 +98,7 @@ class CallsMeshTest {
                         "n2",
                         Map.of("network.join", "127.0.0.1:" + first.ports().gossip()))) {
             await().untilAsserted(() -> assertThat(run(first, "calls").err())
-                    .contains("not measured on n1, n2", "sudo gossamer init --add-calls"));
+                    .contains("not measured on n1, n2", "--set calls.observe=true"));
             assertThat(run(first, "calls").out()).startsWith("Calls are unknown");
             assertThat(directory.resolve("n1/series")).doesNotExist();
 

@@ -70,8 +70,13 @@ class ChartIT {
                 .isEmpty();
         cluster.await(60, "api logs attributes=k8s.workload.name=cart", "no such table");
         cluster.await(120, "promql 'orders_total{workload=\"web\"}'", "kubernetes-pods");
-        cluster.await(
-                60, "api calls program=reader | tr -d ' \\n'", "\"caller\":\"reader\",\"callee\":\"web\"", "\"http\"");
+        assertThat(cluster.await(
+                        60,
+                        "api calls program=reader | tr -d ' \\n'",
+                        "\"caller\":\"reader\",\"callee\":\"web\"",
+                        "\"http\""))
+                .as("advice about the voters' pods")
+                .doesNotContain("Callsarenotmeasured");
         assertThat(
                         cluster.node(1)
                                 .awaitPages(

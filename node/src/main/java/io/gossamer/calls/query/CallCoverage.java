@@ -38,10 +38,17 @@ final class CallCoverage {
         replies.older()
                 .forEach(each ->
                         coverage.addMissingBuilder().setNode(each.getName()).setReason(CallFailure.OLDER_VERSION));
-        warn(
-                coverage,
-                names(nodes, node -> node.getStepsCount() == 0 && !node.getObserving()),
-                "Calls are not measured on %s. Run `sudo gossamer init --add-calls` there.");
+        Predicate<LocalCallsReply> off =
+                node -> node.getStepsCount() == 0 && !node.getObserving() && !node.getBesideAgent();
+        nodes.stream()
+                .filter(off)
+                .map(LocalCallsReply::getFix)
+                .distinct()
+                .sorted()
+                .forEach(fix -> warn(
+                        coverage,
+                        names(nodes, off.and(node -> node.getFix().equals(fix))),
+                        ("Calls are not measured on %s. " + fix).strip()));
         warn(
                 coverage,
                 names(nodes, node -> node.getStepsCount() == 0 && node.getObserving()),

@@ -1,5 +1,6 @@
 package io.gossamer.calls.query;
 
+import io.gossamer.calls.CallsModule;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -54,6 +55,7 @@ public final class CallQueryModule implements NodeModule {
     public CallQueryModule(
             NodeContext context,
             MembershipModule membership,
+            CallsModule source,
             Topic<CallWindow> windows,
             ProgramDirectory programs,
             SeriesSource stored,
@@ -66,7 +68,10 @@ public final class CallQueryModule implements NodeModule {
         query = new HostQuery<>(
                 membership,
                 CallQueryGrpc.getLocalCallsMethod(),
-                request -> readers.submit(() -> calls.answer(request, masker.get())));
+                request -> readers.submit(() -> calls.answer(request, masker.get()).toBuilder()
+                        .setFix(source.fix())
+                        .setBesideAgent(source.isBesideAgent())
+                        .build()));
         windows.subscribe(window -> {
             if (calls.add(window)) {
                 startRecording.run();

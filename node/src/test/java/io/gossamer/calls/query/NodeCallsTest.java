@@ -169,7 +169,7 @@ class NodeCallsTest {
         assertThat(reply.getPairs(0).hasWaiting()).isFalse();
         assertThat(reply.getUnobservedList()).containsExactly("b");
         assertThat(String.join("\n", reply.getCoverage().getWarningsList()))
-                .contains("has stopped on a.", "not measured on b.", "sudo gossamer init --add-calls");
+                .contains("has stopped on a.", "not measured on b.");
 
         a.add(next(clock, pair).build());
         assertThat(scrape()).containsEntry("gossamer_call_duration_seconds_count" + labels, 40.0);

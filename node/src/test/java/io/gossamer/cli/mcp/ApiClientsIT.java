@@ -132,7 +132,7 @@ class ApiClientsIT {
         assertThat(call("promql", "{query: 'queue_memory', since: '1m', step: '10s', points: true}"))
                 .containsPattern("queue_memory.*\n  \\d\\d:\\d\\d:\\d\\d\t42\n");
         assertThat(call("hosts", "{}")).contains("n1 *\talive", "n2\talive");
-        assertThat(call("calls", "{}")).contains("PARTIAL", "not measured on n1, n2", "--add-calls");
+        assertThat(call("calls", "{}")).contains("PARTIAL", "not measured on n1, n2", "calls.observe");
         assertThat(call("links", "{node: 'n2'}")).contains("\nn1\tn2\t");
         await().untilAsserted(() -> assertThat(call("host", "{node: 'n2'}")).contains("TIME\tCPU"));
 
