@@ -127,6 +127,37 @@ class OverlappingCallsTest {
     }
 
     @Test
+    void theStatusOfAServerIsACauseOnlyIfThatCallsNothing() {
+        Entity server = Entity.instance("h2", "authz");
+        facts.add(server, Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", 7001), NOW);
+        getsStatus(ORDERS, "authz", Entity.endpoint("h1", "h2", 7001), "gRPC status INTERNAL");
+        assertThat(explain().causes()).singleElement().matches(Cause::isConfident);
+        assertThat(causesOf("authz")).containsExactly("authz on h2 answers with gRPC status INTERNAL");
+
+        facts.add(server, Edge.Kind.CALLS, Entity.endpoint("h2", "h2", 5432), NOW);
+        assertThat(explain().causes()).noneMatch(Cause::isConfident);
+    }
+
+    @Test
+    void aServerWhoseOwnCallsHaveStoppedIsStillFollowedToWhatHoldsItUp() {
+        Entity pricing = Entity.instance("h2", "pricing");
+        Entity resolver = Entity.instance("h2", "dnsmasq");
+        Entity provider = Entity.endpoint("h2", "203.0.113.9", 80);
+        facts.add(pricing, Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", 7001), NOW);
+        facts.add(resolver, Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", 53), NOW);
+        facts.add(seen(resolver, Kind.FROZEN));
+        facts.add(seen(Entity.host("h2"), Kind.LOOKS_UP).pointingAt(Entity.endpoint("h2", "h2", 53)));
+        facts.add(pricing, Edge.Kind.CALLS, provider, NOW);
+        facts.add(seen(pricing, Kind.MEASURED));
+        facts.add(seen(pricing, Kind.CALLS_STOPPED).pointingAt(provider));
+        facts.add(Entity.service("pricing"), Edge.Kind.MEASURED_AT, pricing, NOW);
+        getsStatus(ORDERS, "pricing", Entity.endpoint("h1", "h2", 7001), "gRPC status UNAVAILABLE");
+        facts.add(seen(ORDERS, Kind.WAITS).quoting("takes 1.9 s").pointingAt(Entity.endpoint("h1", "h2", 7001)));
+
+        assertThat(causesOf("pricing")).singleElement().asString().startsWith("dnsmasq on h2 is frozen");
+    }
+
+    @Test
     void eachServerOfOneCallerHasItsOwnCause() {
         fails(ORDERS, "PostgreSQL", TO_DB, "no such column", 500);
         fails(ORDERS, "Redis", TO_CACHE, "READONLY", 50);

@@ -4,6 +4,8 @@ import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Product;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Follows calls that were seen to fail: by an error in the reply, in a handshake, or by a connection that the server closed. */
@@ -23,6 +25,11 @@ final class FailedCalls implements EntityRule {
                             && scene.trigger(pointer.callee()).isEmpty()) {
                         return pointer.to(shown.blaming(entity));
                     }
+                    if (pointer.seen().is(Kind.BAD_STATUS)
+                            && scene.trigger(entity).isEmpty()
+                            && callsNothing(pointer.callee(), scene)) {
+                        return pointer.to(pointer.fault(Mechanism.ERROR), Fault::convinces);
+                    }
                     // The server's log tells more only if it names something that is behind the reply.
                     return pointer.to(
                             shown,
@@ -39,6 +46,16 @@ final class FailedCalls implements EntityRule {
 
     private static boolean isQuotation(Observation seen) {
         return seen.quotation().endsWith("\"");
+    }
+
+    /** Such a server has no other's fault to pass on. A stray call from its host to the outside does not count. */
+    private static boolean callsNothing(Entity server, Scene scene) {
+        return server.is(Entity.Kind.INSTANCE)
+                && server.role() != Product.Role.PROXY
+                && server.role() != Product.Role.WEB_SERVER
+                && scene.isSampled(server)
+                && scene.topology.sureReach(List.of(server)).size() == 1
+                && scene.topology.calledBy(server).stream().allMatch(callee -> isOutside(callee, scene));
     }
 
     private static boolean isOutside(Entity callee, Scene scene) {

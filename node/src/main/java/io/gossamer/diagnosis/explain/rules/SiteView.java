@@ -97,6 +97,7 @@ public record SiteView(Topology topology, Entity symptom) {
         return symptom.isService()
                 && !topology.calledAs(symptom).isEmpty()
                 && topology.starts(symptom).contains(caller)
+                && !topology.calledAs(symptom).contains(caller)
                 && !topology.resolve(symptom).contains(caller);
     }
 
