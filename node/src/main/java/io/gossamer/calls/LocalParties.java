@@ -20,7 +20,7 @@ final class LocalParties {
     private static final long REMEMBERED_MILLIS = Duration.ofHours(6).toMillis();
     private static final long REFRESH_MILLIS = 10_000;
     private static final int ENTRIES_MAX = 4_096;
-    private static final String UNOWNED = "port ";
+    static final String UNOWNED = "port ";
 
     private record Listener(String address, int port) {}
 

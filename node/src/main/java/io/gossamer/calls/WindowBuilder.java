@@ -69,10 +69,14 @@ final class WindowBuilder {
                         + row.getCounts().getOpen()
                         + row.getCounts().getSucceeded()
                 > 0;
-        // Many libraries connect two sockets of their own over loopback, to wake a thread.
-        boolean socketPair = listener.isEmpty() && Addresses.isLoopback(dialled) && row.getPort() >= RANDOM_PORT_MIN;
+        // Many libraries connect two sockets of their own over loopback, to wake a thread. Short-lived programs listen
+        // there too.
+        boolean passing = listener.filter(party -> !party.getProgram().startsWith(LocalParties.UNOWNED))
+                        .isEmpty()
+                && Addresses.isLoopback(dialled)
+                && row.getPort() >= RANDOM_PORT_MIN;
         if (dialled.isEmpty()
-                || socketPair
+                || passing
                 || (listener.isEmpty() && host.isPresent() && ownPorts.contains(row.getPort()))
                 || (localCaller.isEmpty() && listener.isEmpty() && (host.isEmpty() || !answers))) {
             return Optional.empty();

@@ -172,7 +172,9 @@ class WindowBuilderTest {
 
     @Test
     void scansSocketPairsForwardedPacketsAndTheMeshItselfAreLeftOut() {
+        listen("port 36867", "127.0.0.1", 36_867);
         assertThat(pairs(
+                        row("127.0.0.1", "127.0.0.1", 36_867),
                         refused(row("", "10.0.0.1", 23)),
                         row("192.168.1.4", "203.0.113.5", 443),
                         row("10.0.0.1", "10.0.0.2", 5432).setOwner(DAEMON),
