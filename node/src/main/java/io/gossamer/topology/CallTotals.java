@@ -32,6 +32,7 @@ public final class CallTotals {
     private final Latencies latency = new Latencies();
     private final Latencies lives = new Latencies();
     private final Latencies waits = new Latencies();
+    private final Map<String, Integer> waitingMillis = new TreeMap<>();
     private final int[] closedAfterTurns = new int[TURNS_MAX + 1];
 
     public static long failed(CallCounts counts) {
@@ -51,6 +52,27 @@ public final class CallTotals {
 
     public Latencies waits() {
         return waits;
+    }
+
+    /** Adds a call that has no answer yet. */
+    public void addWait(String operation, long micros) {
+        waits.add(micros, 1);
+        addWaiting(operation, (int) Math.min(Integer.MAX_VALUE, micros / 1_000));
+    }
+
+    private void addWaiting(String operation, int millis) {
+        if (!operation.isEmpty() && (waitingMillis.size() < OPERATIONS_MAX || waitingMillis.containsKey(operation))) {
+            waitingMillis.merge(operation, millis, Math::max);
+        }
+    }
+
+    private List<CallCounts.Waiting> waiting() {
+        List<CallCounts.Waiting> waiting = new ArrayList<>();
+        waitingMillis.forEach((operation, millis) -> waiting.add(CallCounts.Waiting.newBuilder()
+                .setOperation(operation)
+                .setMillis(millis)
+                .build()));
+        return waiting;
     }
 
     public void addSuccesses(String operation, int count) {
@@ -117,6 +139,7 @@ public final class CallTotals {
                 .setPolling(counts.getPolling() + more.getPolling())
                 .setTransactionMillis(Math.max(counts.getTransactionMillis(), more.getTransactionMillis()));
         waits.add(more.getWaits(), 1);
+        more.getWaitingList().forEach(each -> addWaiting(each.getOperation(), each.getMillis()));
     }
 
     private static int scaled(int count, double factor) {
@@ -131,7 +154,7 @@ public final class CallTotals {
             built.setLatency(latency.toProto());
         }
         if (waits.count() > 0) {
-            built.setWaits(waits.toProto());
+            built.setWaits(waits.toProto()).addAllWaiting(waiting());
         }
         if (lives.count() > 0) {
             built.setLives(lives.toProto());
@@ -167,6 +190,9 @@ public final class CallTotals {
             }
             write(output, CallCounts.LATENCY_FIELD_NUMBER, latency);
             write(output, CallCounts.WAITS_FIELD_NUMBER, waits);
+            for (CallCounts.Waiting each : waiting()) {
+                output.writeMessage(CallCounts.WAITING_FIELD_NUMBER, each);
+            }
             if (write(output, CallCounts.LIVES_FIELD_NUMBER, lives)) {
                 for (int count : closedAfterTurns) {
                     output.writeUInt32(CallCounts.CLOSED_AFTER_TURNS_FIELD_NUMBER, count);

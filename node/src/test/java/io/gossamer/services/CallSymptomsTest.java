@@ -133,6 +133,38 @@ class CallSymptomsTest {
     }
 
     @Test
+    void aFewCallsThatTimeOutBesideManyThatWorkRaiseAnAlert() throws Exception {
+        raises(
+                QUERIES,
+                QUERIES.andThen(system -> system.pair("worker", "db").timesOut(2, 3_000)),
+                70,
+                false,
+                "\\d+% of calls from worker to db fail: it does not answer worker in time");
+        isQuiet(QUERIES, 180, QUERIES.andThen(system -> system.pair("worker", "db")
+                .timesOut(2, 2)));
+    }
+
+    @Test
+    void oneOperationThatHangsBesideOthersPagesUnlessItIsALongPoll() throws Exception {
+        Consumer<CalledSystem> reads =
+                system -> system.pair("worker", "db").protocol("http2").calls("rpc A/Stat", 50, 1);
+        Consumer<CalledSystem> both =
+                reads.andThen(system -> system.pair("worker", "db").calls("rpc A/Store", 1, 5));
+        Consumer<CalledSystem> waits =
+                reads.andThen(system -> system.pair("worker", "db").waits("rpc A/Store", system.seconds));
+        raises(
+                both,
+                waits,
+                90,
+                true,
+                "\\d+% of rpc A/Store calls from worker to db are lost: it does not answer worker in time");
+
+        isQuiet(both.andThen(system -> system.pair("worker", "db").waits("rpc A/Store", 0.5)), 180, waits);
+        isQuiet(both, 180, both.andThen(system -> system.pair("worker", "db").waits("rpc A/Store", system.seconds)));
+        isQuiet(both, 180, reads.andThen(system -> system.pair("worker", "db").waits("rpc A/Watch", system.seconds)));
+    }
+
+    @Test
     void aSiteIsSlowWithoutAnyLog() throws Exception {
         raises(
                 VISITORS,

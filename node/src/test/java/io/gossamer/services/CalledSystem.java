@@ -59,6 +59,19 @@ final class CalledSystem implements Clock {
             return this;
         }
 
+        Pair timesOut(double rate, double millis) {
+            for (int i = draw(rate); i > 0; i--) {
+                totals.addFailures(CallFailures.Kind.ABANDONED, "", "", "", 1);
+                totals.latency().add((long) (1e3 * millis), 1);
+            }
+            return this;
+        }
+
+        Pair waits(String operation, double seconds) {
+            totals.addWait(operation, (long) (1e6 * seconds));
+            return this;
+        }
+
         Pair waits(int calls, double seconds) {
             totals.waits().add((long) (1e6 * seconds), calls);
             return this;

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the streams of HTTP/2 without TLS (RFC 9113), and reads its statuses and those of gRPC. It names no route and quotes nothing. */
+/** Follows the streams of HTTP/2 without TLS (RFC 9113), and reads its paths, its statuses and those of gRPC. It quotes nothing. */
 final class Http2 implements Recogniser {
     private static final String PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n";
     private static final int HEADER = 9;
@@ -37,6 +37,7 @@ final class Http2 implements Recogniser {
             Set.of("UNKNOWN", "DEADLINE_EXCEEDED", "INTERNAL", "UNAVAILABLE", "DATA_LOSS");
 
     private final HeaderBlocks headers = new HeaderBlocks();
+    private final RequestPaths paths = new RequestPaths();
 
     /** Where the next frame of each side begins, counted from its next segment. */
     private int nextRequest = Position.UNKNOWN;
@@ -47,6 +48,7 @@ final class Http2 implements Recogniser {
     private int firstStream = Integer.MAX_VALUE;
 
     private int lastStream;
+    private KnownPaths.Path lastPath = KnownPaths.Path.UNKNOWN;
     private boolean carriesGrpc;
 
     /** A bit for each length that the uncaptured end of a reply has had while no other call waited. Such an end holds only trailers. */
@@ -143,9 +145,9 @@ final class Http2 implements Recogniser {
         if (type == RESET) {
             streams.abandon(stream);
         } else if (type == HEADERS && stream > lastStream && stream % 2 == 1) {
-            lastStream = stream;
             firstStream = Math.min(firstStream, stream);
             streams.open(stream);
+            readPath(data, frame, streams);
             if (carriesGrpc && !has(data, frame, END_STREAM)) {
                 streams.expectMessage(stream);
             }
@@ -155,6 +157,9 @@ final class Http2 implements Recogniser {
             }
             streams.ask(stream);
             if (isMessage(data, frame)) {
+                if (!carriesGrpc && stream == lastStream) {
+                    streams.name(stream, lastPath.method());
+                }
                 carriesGrpc = true;
                 streams.expectMessage(stream);
             }
@@ -162,6 +167,28 @@ final class Http2 implements Recogniser {
         if (type <= HEADERS && has(data, frame, END_STREAM)) {
             streams.finishRequest(stream);
         }
+    }
+
+    /** Streams are numbered in order, which shows whether the headers of one were missed. */
+    private void readPath(Segment data, int frame, Streams streams) {
+        int stream = stream(data, frame);
+        if (stream != lastStream + 2) {
+            paths.doubt();
+        }
+        lastStream = stream;
+        lastPath = paths.read(new HeaderFields(data, blockStart(data, frame), blockEnd(data, frame)), streams.paths());
+        if (!has(data, frame, END_HEADERS)) {
+            paths.doubt();
+        }
+        streams.name(stream, carriesGrpc ? lastPath.method() : lastPath.pattern());
+    }
+
+    private static int blockStart(Segment data, int frame) {
+        return frame + HEADER + (has(data, frame, PADDED) ? 1 : 0) + (has(data, frame, PRIORITY) ? 5 : 0);
+    }
+
+    private static int blockEnd(Segment data, int frame) {
+        return end(data, frame) - (has(data, frame, PADDED) ? Math.max(0, data.u8(frame + HEADER)) : 0);
     }
 
     @Override
@@ -219,9 +246,7 @@ final class Http2 implements Recogniser {
     /** Headers that bring no error and do not end the stream are not yet the answer. */
     private void readHeaders(Segment data, int frame, Streams streams) {
         int stream = stream(data, frame);
-        int padding = has(data, frame, PADDED) ? Math.max(0, data.u8(frame + HEADER)) : 0;
-        int start = frame + HEADER + (has(data, frame, PADDED) ? 1 : 0) + (has(data, frame, PRIORITY) ? 5 : 0);
-        headers.read(data, start, end(data, frame) - padding);
+        headers.read(data, blockStart(data, frame), blockEnd(data, frame));
         if (!has(data, frame, END_HEADERS)) {
             headers.doubt();
         }

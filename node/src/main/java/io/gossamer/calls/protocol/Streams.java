@@ -10,6 +10,11 @@ public interface Streams {
     /** The client begins a stream, whose first call now waits. */
     void open(int stream);
 
+    /** Gives the stream's calls the pattern of their route. */
+    void name(int stream, String pattern);
+
+    KnownPaths paths();
+
     /** The client has sent more. After an answer, that begins the next call. */
     void ask(int stream);
 

@@ -1,5 +1,6 @@
 package io.gossamer.calls.wire;
 
+import io.gossamer.calls.protocol.KnownPaths;
 import io.gossamer.proto.CallReport;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -28,6 +29,7 @@ public final class ConnectionTable {
     final Rows rows;
     final Sites sites = new Sites();
     final PathPatterns patterns = new PathPatterns();
+    final KnownPaths knownPaths = new KnownPaths();
 
     /** How many streams the connections have open. */
     int streams;

@@ -304,7 +304,7 @@ final class Conversation implements Turn {
         numbers.setOpen(numbers.getOpen() + 1).setPolling(numbers.getPolling() + (polls() ? 1 : 0));
         boolean waits = awaitsAnswer() || (state == State.GREETING && connection.expectsGreeting());
         if (waits && !unsure && micros > beganMicros) {
-            row.waits().add(micros - beganMicros, 1);
+            row.addWait(calls.operation(), micros - beganMicros);
             numbers.setUnacknowledged(numbers.getUnacknowledged() + (resending ? 1 : 0));
         }
         boolean blocked = waits && micros - beganMicros >= LASTING_MICROS;
@@ -320,6 +320,10 @@ final class Conversation implements Turn {
                         && turns >= POLL_TURNS_MIN
                         && waitedMicros >= POLL_MICROS_MIN * turns
                         && 2 * waitedMicros >= answeredMicros - firstMicros);
+    }
+
+    String route(String pattern, boolean exists) {
+        return connection.route(pattern, exists, nowMicros);
     }
 
     CallTotals row() {

@@ -1,5 +1,6 @@
 package io.gossamer.calls.wire;
 
+import io.gossamer.calls.protocol.KnownPaths;
 import io.gossamer.calls.protocol.Streams;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
@@ -11,6 +12,7 @@ import java.util.TreeMap;
 /** The open streams of one connection. Each has at most one call that waits. */
 final class StreamCalls implements Streams {
     private static final class Stream {
+        String pattern = "";
         boolean waits;
         boolean answered;
         boolean finished;
@@ -57,6 +59,23 @@ final class StreamCalls implements Streams {
         open.put(id, stream);
         table.streams++;
         begin(stream);
+    }
+
+    @Override
+    public void name(int id, String pattern) {
+        Stream stream = open.get(id);
+        if (stream != null) {
+            stream.pattern = pattern;
+        }
+    }
+
+    @Override
+    public KnownPaths paths() {
+        return table.knownPaths;
+    }
+
+    private String route(Stream stream, boolean exists) {
+        return stream.pattern.isEmpty() ? "" : conversation.route(stream.pattern, exists);
     }
 
     private void begin(Stream stream) {
@@ -117,7 +136,7 @@ final class StreamCalls implements Streams {
         Stream stream = open.get(id);
         if (stream != null && stream.waits) {
             answer(stream);
-            end(stream).addSuccesses("", 1);
+            end(stream).addSuccesses(route(stream, true), 1);
             if (stream.finished) {
                 forget(id);
             }
@@ -128,7 +147,7 @@ final class StreamCalls implements Streams {
     public void fail(int id, CallFailures.Kind kind, String code) {
         Stream stream = open.get(id);
         if (stream != null && stream.waits) {
-            end(stream).addFailures(kind, code, "", "", 1);
+            end(stream).addFailures(kind, code, "", route(stream, false), 1);
         }
         forget(id);
     }
@@ -177,7 +196,12 @@ final class StreamCalls implements Streams {
         for (Stream stream : open.values()) {
             if (isUnanswered(stream)) {
                 end(stream)
-                        .addFailures(byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED, "", "", "", 1);
+                        .addFailures(
+                                byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED,
+                                "",
+                                "",
+                                route(stream, false),
+                                1);
             }
         }
         clear();
@@ -191,9 +215,9 @@ final class StreamCalls implements Streams {
             if (stream.waits && wasAnsweredUnseen(stream)) {
                 answer(stream);
                 conversation.addTurn();
-                row.addSuccesses("", 1);
+                row.addSuccesses(route(stream, false), 1);
             } else if (stream.waits && stream.call > Math.max(doubted, unsure) && waited(stream) > 0) {
-                row.waits().add(conversation.nowMicros() - stream.beganMicros, 1);
+                row.addWait(route(stream, false), conversation.nowMicros() - stream.beganMicros);
                 sure++;
             }
         }

@@ -2,6 +2,7 @@ package io.gossamer.services.calls;
 
 import io.gossamer.proto.CallFailures;
 import io.gossamer.text.Escape;
+import io.gossamer.text.Routes;
 
 /** Puts the failures of calls into words. Only a server's own text is quoted. */
 public final class FailureText {
@@ -47,6 +48,8 @@ public final class FailureText {
             return '"' + Escape.truncate(failures.getText().replace('"', '\''), QUOTATION_LENGTH_MAX) + '"';
         }
         return (code.isEmpty() ? "errors" : code.matches("\\d{3}") ? "status " + code : code)
-                + (failures.getOperation().isEmpty() ? "" : " for " + failures.getOperation());
+                + (failures.getOperation().isEmpty() || failures.getOperation().endsWith(Routes.OTHER_PATHS)
+                        ? ""
+                        : " for " + failures.getOperation());
     }
 }

@@ -243,6 +243,9 @@ final class PairBaseline {
                         successes.areLost() && !window.getIncomplete() && mayHaveLostThemToWaits(),
                         isHeldUpByOneCall())
                 : Delays.NONE;
+        if (failed.count() == 0 && established) {
+            failed = ofPartialHang(window, delayed).orElse(failed);
+        }
         if (areGivenUp(failed, delayed)) {
             delayed = delayed.withAbandoned(failed.count());
             failed = new Failures(0, failed.commonest(), "", 0);
@@ -304,6 +307,19 @@ final class PairBaseline {
                         .filter(each -> each.getKind() == CallFailures.Kind.ABANDONED)
                         .isPresent()
                 && 2 * failed.count() >= counts.getSucceeded() - delayed.stalled();
+    }
+
+    /** A loss that is too small to show in the pair's rate: one operation is stuck, or a program gives calls up after an unusual wait. */
+    private Optional<Failures> ofPartialHang(CallWindow window, Delays delayed) {
+        int late = delayed.slower() - delayed.waiting();
+        boolean timesOut = late > 0 && caller.getKind() == CallParty.Kind.PROGRAM && !polls() && !successes.areLost();
+        return failures.ofStuckOperation(counts, window.getDurationMillis())
+                .filter(stuck ->
+                        isStanding() && !window.getIncomplete() && successes.lostShare() < CallLimits.STOPPED_SHARE)
+                .or(() -> excess.stream()
+                        .filter(each -> timesOut && each.getKind() == CallFailures.Kind.ABANDONED)
+                        .findFirst()
+                        .map(each -> new Failures(Math.min(late, each.getCount()), Optional.of(each), "", 0)));
     }
 
     /** Whether it stands for unidentified callers, whose trouble has just ceased. */

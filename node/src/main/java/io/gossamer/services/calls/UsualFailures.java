@@ -32,6 +32,7 @@ final class UsualFailures {
 
     private final Map<Reason, Allowance> allowances = new HashMap<>();
     private final Map<String, Successes> operations = new HashMap<>();
+    private final StuckOperations stuck = new StuckOperations(operations);
     private final double[] closedAfterTurns = new double[CallTotals.TURNS_MAX + 1];
     private double learnedMillis;
 
@@ -56,6 +57,7 @@ final class UsualFailures {
             closedAfterTurns[turns] = fading * closedAfterTurns[turns] + closedAfter(counts, turns);
         }
         learnedMillis = Math.min(CallLimits.MEMORY_MILLIS, learnedMillis + millis);
+        stuck.learn(counts, millis / learnedMillis);
     }
 
     /** Adds the usual counts of this much time. */
@@ -66,6 +68,7 @@ final class UsualFailures {
                 .setCount((int) Math.round(allowance.usualPerSecond() * seconds)));
         operations.forEach(
                 (name, successes) -> usual.putOperations(name, (int) Math.round(successes.usualPerSecond() * seconds)));
+        stuck.store(usual);
         for (double count : closedAfterTurns) {
             usual.addClosedAfterTurns((int) Math.round(count));
         }
@@ -194,6 +197,10 @@ final class UsualFailures {
                 failed.stream().max(Comparator.comparingInt(CallFailures::getCount)),
                 lost.map(Map.Entry::getKey).orElse(""),
                 lost.map(each -> each.getValue().lostShare()).orElse(0.0));
+    }
+
+    Optional<Failures> ofStuckOperation(CallCounts counts, long millis) {
+        return stuck.judge(counts, millis);
     }
 
     /** Whether it is of a path or a name that nobody usually gets, as a scanner's are. */

@@ -15,7 +15,10 @@ import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersEncoder;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,7 +48,7 @@ class Http2Test {
 
     private void assertCounts(int succeeded, int waiting, String... failures) {
         CallCounts counts = network.counts();
-        assertThat(failures(counts)).containsExactlyInAnyOrder(failures);
+        assertThat(failures(counts)).map(each -> each.replace(" rpc /*", "")).containsExactlyInAnyOrder(failures);
         assertThat(counts.getSucceeded()).isEqualTo(succeeded);
         assertThat(Latencies.count(counts.getWaits())).isEqualTo(waiting);
     }
@@ -76,6 +79,65 @@ class Http2Test {
             assertThat(blocks.httpStatus()).isEqualTo(http);
             assertThat(blocks.grpcStatus()).isEqualTo(grpc);
         }
+    }
+
+    private static KnownPaths.Path read(
+            RequestPaths paths, KnownPaths known, Http2HeadersEncoder encoder, String path, int timeout)
+            throws Http2Exception {
+        ByteBuf encoded = Unpooled.buffer();
+        encoder.encodeHeaders(
+                1,
+                new DefaultHttp2Headers()
+                        .method("POST")
+                        .scheme("http")
+                        .authority("db:50051")
+                        .path(path)
+                        .add("grpc-timeout", timeout + "u"),
+                encoded);
+        byte[] bytes = encoded.toString(ISO_8859_1).getBytes(ISO_8859_1);
+        return paths.read(
+                new HeaderFields(new Segment().set(bytes, 0, bytes.length, bytes.length, true), 0, bytes.length),
+                known);
+    }
+
+    /** Each new timeout is added to the table, which thus turns over many times. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 512})
+    void findsEachMethodThatNettyEncodes(int huffmanLength) throws Http2Exception {
+        Random random = new Random(1);
+        RequestPaths paths = new RequestPaths();
+        KnownPaths known = new KnownPaths();
+        Http2HeadersEncoder encoder =
+                new DefaultHttp2HeadersEncoder(Http2HeadersEncoder.NEVER_SENSITIVE, false, 64, huffmanLength);
+        List<String> methods = List.of(
+                "Stock/Get", "Stock/ReserveXZ_09", "Quotes/jkqvwxyz", "BCDEFGHIJKLMNOPQRSTUVWY/A345678bdfghlmnpru");
+        for (int i = 0; i < 2_000; i++) {
+            String method = methods.get(random.nextInt(methods.size()));
+
+            assertThat(read(paths, known, encoder, "/shop.v1." + method, random.nextInt())
+                            .method())
+                    .isEqualTo("rpc " + method);
+        }
+        assertThat(read(paths, known, encoder, "/users/17/cart?token=secret", 1).pattern())
+                .isEqualTo("HTTP /users/{id}/cart");
+    }
+
+    @Test
+    void methodsThatWereSpelledOutBeforeItStartedKeepANumber() throws Http2Exception {
+        KnownPaths known = new KnownPaths();
+        Http2HeadersEncoder encoder = new DefaultHttp2HeadersEncoder();
+        read(new RequestPaths(), known, encoder, "/Stock/Get", 0);
+        read(new RequestPaths(), known, encoder, "/Stock/Reserve", 0);
+        RequestPaths paths = new RequestPaths();
+        Set<String> gets = new HashSet<>();
+        Set<String> reserves = new HashSet<>();
+        for (int i = 1; i < 20; i++) {
+            gets.add(read(paths, known, encoder, "/Stock/Get", i).method());
+            reserves.add(read(paths, known, encoder, "/Stock/Reserve", i).method());
+        }
+
+        assertThat(gets).singleElement().asString().matches("rpc #\\d");
+        assertThat(reserves).singleElement().asString().matches("rpc #\\d").isNotIn(gets);
     }
 
     @Test

@@ -28,8 +28,8 @@ class TranscriptsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             http-continue       | http       | 1  | {POST /*=1}
-            grpc-ok             | http2      | 7  | {}
-            grpc-etcd-ok        | http2      | 1  | {}
+            grpc-ok             | http2      | 7  | {rpc /*=7}
+            grpc-etcd-ok        | http2      | 1  | {rpc /*=1}
             fastcgi-ok          | fastcgi    | 1  | {GET /*=1}
             postgresql-prepared | postgresql | 3  | {SELECT=3}
             postgresql-copy     | postgresql | 5  | {COPY=2, CREATE=1, DO=1, SELECT=1}
@@ -124,7 +124,7 @@ class TranscriptsTest {
             tls12-expired     | 1 HANDSHAKE certificate expired: the client ends the TLS handshake: certificate expired
             fastcgi-exception | 1 ERROR 500 GET /*
             fastcgi-missing   | 1 REJECTED 404 GET /*
-            grpc-etcd-error   | 1 REJECTED gRPC status OUT_OF_RANGE
+            grpc-etcd-error   | 1 REJECTED gRPC status OUT_OF_RANGE rpc /*
             postgresql-login  | 1 REJECTED 28P01: password authentication failed for user "app"
             mysql-login       | 1 REJECTED 1045: Access denied for user 'app'@'127.0.0.1' (using password: YES)
             smtp-full         | 1 ERROR 452 DATA: 4.3.1 Insufficient system storage
@@ -148,7 +148,7 @@ class TranscriptsTest {
         CallCounts counts = replay("http2-errors");
 
         assertThat(counts.getSucceeded()).isEqualTo(3);
-        assertThat(failures(counts)).containsExactly("2 ERROR 503", "1 REJECTED 404");
+        assertThat(failures(counts)).containsExactly("2 ERROR 503 HTTP /*", "1 REJECTED 404 HTTP /*");
     }
 
     @Test
@@ -158,9 +158,20 @@ class TranscriptsTest {
         assertThat(counts.getSucceeded()).as("with a stream of no messages").isEqualTo(3);
         assertThat(failures(counts))
                 .containsExactly(
-                        "3 ERROR gRPC status UNAVAILABLE",
-                        "1 ERROR gRPC status INTERNAL",
-                        "1 REJECTED gRPC status NOT_FOUND");
+                        "3 ERROR gRPC status UNAVAILABLE rpc /*",
+                        "1 ERROR gRPC status INTERNAL rpc /*",
+                        "1 REJECTED gRPC status NOT_FOUND rpc /*");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"grpc-ok, rpc Stock/Get", "grpc-etcd-ok, rpc KV/Put"})
+    void aMethodOfGrpcIsNamedOnceItHasWorked(String name, String method) {
+        Network network = new Network();
+        for (int i = 0; i < 5; i++) {
+            network.flow().open().play(Flow.transcript(name));
+        }
+
+        assertThat(network.counts().getOperationsMap()).containsKey(method);
     }
 
     /** The status of the empty stream, and one of the errors, were added to the table of headers before. */
@@ -172,9 +183,9 @@ class TranscriptsTest {
 
         assertThat(failures(network.counts()))
                 .containsExactly(
-                        "3 REJECTED a gRPC status and no message",
-                        "1 ERROR gRPC status INTERNAL",
-                        "1 REJECTED gRPC status NOT_FOUND");
+                        "3 REJECTED a gRPC status and no message rpc /*",
+                        "1 ERROR gRPC status INTERNAL rpc /*",
+                        "1 REJECTED gRPC status NOT_FOUND rpc /*");
     }
 
     @Test
@@ -187,7 +198,7 @@ class TranscriptsTest {
         assertThat(counts.getSucceeded()).isEqualTo(5);
         assertThat(Latencies.count(counts.getWaits())).isEqualTo(1);
         flow.play(transcript.subList(31, transcript.size()));
-        assertThat(failures(network.counts())).containsExactly("1 ERROR gRPC status DEADLINE_EXCEEDED");
+        assertThat(failures(network.counts())).containsExactly("1 ERROR gRPC status DEADLINE_EXCEEDED rpc Stock/Get");
     }
 
     @Test
