@@ -139,6 +139,31 @@ class OverlappingCallsTest {
     }
 
     @Test
+    void aBatchThatHasEndedExplainsNeitherItsOwnCallsNorThoseOfItsNeighbour() {
+        Entity quota = Entity.instance("h2", "quota");
+        facts.add(quota, Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", 7001), NOW);
+        facts.add(quota, Edge.Kind.CALLS, Entity.endpoint("h2", "203.0.113.9", 443), NOW);
+        facts.add(Entity.host("h2"), Edge.Kind.CALLS, Entity.endpoint("h2", "h2", 5432), NOW);
+        facts.add(seen(ORDERS, Kind.STOPPED));
+        getsStatus(CARTS, "quota", Entity.endpoint("h1", "h2", 7001), "gRPC status UNAVAILABLE");
+        fails(ORDERS, "PostgreSQL", TO_DB, "no such column", 50);
+
+        assertThat(causesOf("quota")).singleElement().asString().startsWith("quota on h2 answers");
+        assertThat(causesOf("PostgreSQL")).singleElement().asString().contains("no such column");
+    }
+
+    @Test
+    void aStrayCallOfAMeasuredHostIsNotThatOfItsServer() {
+        facts.add(Entity.instance("h2", "geo"), Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", 7001), NOW);
+        facts.add(Entity.host("h2"), Edge.Kind.CALLS, Entity.endpoint("h2", "h2", 5432), NOW);
+        facts.add(Entity.instance("h2", "backup"), Edge.Kind.CALLS, Entity.endpoint("h2", "h2", 6379), NOW);
+        facts.add(seen(Entity.instance("h2", "backup"), Kind.MEASURED));
+        getsStatus(CARTS, "geo", Entity.endpoint("h1", "h2", 7001), "status 500");
+
+        assertThat(explain().causes()).singleElement().matches(Cause::isConfident);
+    }
+
+    @Test
     void aServerWhoseOwnCallsHaveStoppedIsStillFollowedToWhatHoldsItUp() {
         Entity pricing = Entity.instance("h2", "pricing");
         Entity resolver = Entity.instance("h2", "dnsmasq");

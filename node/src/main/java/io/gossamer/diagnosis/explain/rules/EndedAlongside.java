@@ -6,6 +6,7 @@ import io.gossamer.topology.Topology;
 import io.gossamer.topology.WorkloadName;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,7 +31,8 @@ final class EndedAlongside implements Review {
             return Optional.empty();
         }
         Topology topology = scene.topology;
-        Set<Entity> reach = topology.reach(fault.culprit());
+        Set<Entity> reach =
+                scene.site.isOfCalls() ? topology.sureReach(List.of(fault.culprit())) : topology.reach(fault.culprit());
         return topology.observations()
                 .filter(seen -> seen.is(Kind.STOPPED, Kind.FROZEN, Kind.CRASHED)
                         && scene.isTrigger(seen)

@@ -48,14 +48,16 @@ final class FailedCalls implements EntityRule {
         return seen.quotation().endsWith("\"");
     }
 
-    /** Such a server has no other's fault to pass on. A stray call from its host to the outside does not count. */
+    /** Such a server has no other's fault to pass on. Its host's stray calls do not count if they go outside, or if calls are measured there. */
     private static boolean callsNothing(Entity server, Scene scene) {
         return server.is(Entity.Kind.INSTANCE)
                 && server.role() != Product.Role.PROXY
                 && server.role() != Product.Role.WEB_SERVER
                 && scene.isSampled(server)
                 && scene.topology.sureReach(List.of(server)).size() == 1
-                && scene.topology.calledBy(server).stream().allMatch(callee -> isOutside(callee, scene));
+                && (scene.topology.instancesOn(server.node()).stream()
+                                .anyMatch(other -> scene.has(other, Kind.MEASURED))
+                        || scene.topology.calledBy(server).stream().allMatch(callee -> isOutside(callee, scene)));
     }
 
     private static boolean isOutside(Entity callee, Scene scene) {

@@ -192,7 +192,8 @@ public final class Scene {
                 .flatMap(host -> state(Entity.host(host), Kind.LOST, Mechanism.LOST))
                 .or(() -> state(entity, Kind.CRASHED, Mechanism.CRASHED))
                 .or(() -> state(entity, Kind.HALTED, Mechanism.HALTED))
-                .or(() -> state(entity, Kind.STOPPED, Mechanism.STOPPED))
+                // A caller that stops does not make its calls fail.
+                .or(() -> state(entity, Kind.STOPPED, Mechanism.STOPPED).filter(stop -> !site.onlyMeasures(entity)))
                 .or(() -> state(entity, Kind.FROZEN, Mechanism.FROZEN));
     }
 

@@ -93,7 +93,7 @@ public record SiteView(Topology topology, Entity symptom) {
     }
 
     /** Whether the symptom is about the calls of this caller, and not about the caller itself. */
-    private boolean onlyMeasures(Entity caller) {
+    boolean onlyMeasures(Entity caller) {
         return symptom.isService()
                 && !topology.calledAs(symptom).isEmpty()
                 && topology.starts(symptom).contains(caller)
