@@ -24,6 +24,9 @@ public final class CallTotals {
     /** Connections with at least this many turns count together. */
     public static final int TURNS_MAX = 9;
 
+    /** The code of a call that is dropped in the middle of its answer. */
+    public static final String CUT_OFF = "cut off";
+
     private record Reason(CallFailures.Kind kind, String code, String operation) {}
 
     private final CallCounts.Builder counts = CallCounts.newBuilder();

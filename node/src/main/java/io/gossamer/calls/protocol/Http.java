@@ -4,17 +4,24 @@ import io.gossamer.proto.CallFailures;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the request lines and the statuses of HTTP/1 (RFC 9112). It quotes nothing. */
+/** Reads the request lines, the statuses and the lengths of the replies of HTTP/1 (RFC 9112). It quotes nothing. */
 final class Http implements Recogniser {
     static final Words METHODS = new Words("""
             GET HEAD POST PUT PATCH DELETE OPTIONS CONNECT TRACE QUERY PURGE PROPFIND PROPPATCH MKCOL COPY MOVE LOCK UNLOCK REPORT""");
 
     private static final int SWITCHING_PROTOCOLS = 101;
+    private static final int NO_CONTENT = 204;
     private static final int NOT_MODIFIED = 304;
     private static final int REQUEST_TIMEOUT = 408;
 
     /** Any client can get these, by its method or its version. */
     private static final Set<Integer> UNSUPPORTED = Set.of(501, 505);
+
+    private static final String LENGTH_FIELD = "CONTENT-LENGTH: ";
+    private static final int LENGTH_DIGITS_MAX = 15;
+
+    /** The bytes that are missing from the present reply, if its length is known. */
+    private long missing;
 
     /** Of the request that awaits its status. It is empty if the request line was not seen. */
     private @Nullable String method;
@@ -59,6 +66,7 @@ final class Http implements Recogniser {
         if (!turn.isNew()) {
             return;
         }
+        missing = 0;
         method = methodOf(data);
         if (method.isEmpty()) {
             turn.expectNoReply(); // perhaps the rest of a body, which the server has answered early
@@ -81,6 +89,11 @@ final class Http implements Recogniser {
 
     @Override
     public void onReply(Segment data, Turn turn) {
+        if (missing > 0) {
+            missing -= data.length();
+            turn.setUnfinished(missing > 0);
+            return;
+        }
         int at = 0;
         int status = statusAt(data, at);
         if (method == null || status < 0) {
@@ -101,8 +114,36 @@ final class Http implements Recogniser {
             turn.handOver();
         } else if (status == SWITCHING_PROTOCOLS || (method.equals("CONNECT") && status < 300)) {
             turn.becomeStream();
+        } else if (status < 300 && status != NO_CONTENT && !method.equals("HEAD") && !method.isEmpty()) {
+            missing = missingBytes(data, at);
+            turn.setUnfinished(missing > 0);
         }
         method = null;
+    }
+
+    /** It is 0 if that is not known. A short segment that has some of the body is taken to have all, which spares most replies the search. */
+    private static long missingBytes(Segment data, int start) {
+        if (data.isWhole() && !data.has(data.length() - 4, "\r\n\r\n")) {
+            return 0;
+        }
+        long length = 0;
+        for (int line = data.find('\n', start) + 1; line < data.captured(); line = data.find('\n', line) + 1) {
+            if (data.has(line, "\r\n")) {
+                return Math.max(0, line + 2 + length - data.length());
+            }
+            if (Words.matches(data, line, LENGTH_FIELD)) {
+                length = numberAt(data, line + LENGTH_FIELD.length());
+            }
+        }
+        return 0;
+    }
+
+    private static long numberAt(Segment data, int start) {
+        long number = 0;
+        for (int at = start; data.isDigit(at) && at < start + LENGTH_DIGITS_MAX; at++) {
+            number = 10 * number + data.u8(at) - '0';
+        }
+        return number;
     }
 
     /** Many sites redirect every unknown page, so that does not show that a page exists. */
@@ -120,6 +161,7 @@ final class Http implements Recogniser {
 
     @Override
     public void onGap() {
+        missing = 0;
         method = null;
     }
 }

@@ -199,7 +199,8 @@ final class Redis implements Recogniser {
     }
 
     /** Returns whether it is an error. */
-    private boolean readReply(Segment data, int at, Turn turn) {
+    private boolean readReply(Segment data, int start, Turn turn) {
+        int at = data.u8(start) == '*' ? firstError(data, start) : start;
         if (requestsCut && !turn.hasOpenCall()) {
             turn.addCall(""); // the end of a long pipeline shows only in its replies
         }
@@ -210,6 +211,17 @@ final class Redis implements Recogniser {
         }
         turn.endCall();
         return isError;
+    }
+
+    /** EXEC lists the replies of its commands. Gives the place of an error that only numbers and statuses precede, or else of the list. */
+    private static int firstError(Segment data, int list) {
+        int at = nextLine(data, list);
+        for (int left = number(data, list); left > 0; left--, at = nextLine(data, at)) {
+            if (data.u8(at) != ':' && data.u8(at) != '+') {
+                return data.u8(at) == '-' ? at : list;
+            }
+        }
+        return list;
     }
 
     private void fail(Segment data, int at, String code, Turn turn) {

@@ -55,6 +55,9 @@ public interface Turn {
     /** What the server has just sent may not be the answer. If it sends more in this turn, that is. */
     void doubtAnswer();
 
+    /** Whether the server has promised more of the answer. Until that has come, the call is not counted and can still fail. */
+    void setUnfinished(boolean unfinished);
+
     /**
      * The call that is being answered has failed. This also counts for a turn that is no call, and after the turn has been counted.
      *

@@ -61,6 +61,7 @@ final class Conversation implements Turn {
     private String pattern = "";
     private boolean untimed;
     private boolean doubted;
+    private boolean unfinished;
     private boolean unsure;
     private boolean noReply;
     private boolean saidGoodbye;
@@ -68,6 +69,7 @@ final class Conversation implements Turn {
     private long askedMicros;
     private long messageMicros;
     private long answeredMicros;
+    private long repliedMicros;
 
     // The data that is being read.
     private boolean begins;
@@ -179,6 +181,7 @@ final class Conversation implements Turn {
             doubted = false;
         }
         Recogniser reader = recogniser(data, false, !serverSpoke);
+        repliedMicros = nowMicros;
         serverSpoke = true;
         clientSpokeLast = false;
         afterGap = false;
@@ -242,6 +245,11 @@ final class Conversation implements Turn {
             } else if (!byServer && connection.expectsGreeting() && waited >= WireLimits.GOODBYE) {
                 fail(CallFailures.Kind.ABANDONED, "");
             }
+        } else if (unfinished && (byServer || isStalled())) {
+            answeredMicros = micros;
+            fail(
+                    byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED,
+                    byServer ? CallTotals.CUT_OFF : "");
         } else if (awaitsAnswer() && calls.failures() == 0) {
             // A server may close an idle connection at any time, and its clients then send the request again.
             boolean wasIdle = crossed && (turns > 0 || turnsAtGap >= 0);
@@ -254,6 +262,11 @@ final class Conversation implements Turn {
             }
         }
         finish(false);
+    }
+
+    /** Whether the rest of an answer is overdue. */
+    private boolean isStalled() {
+        return unfinished && nowMicros - repliedMicros >= WireLimits.SHORT_LIFE;
     }
 
     /** Whether the client's last words may have asked the server to close. After a gap, it may have closed already. */
@@ -288,12 +301,13 @@ final class Conversation implements Turn {
         }
         state = State.IDLE;
         doubted = false;
+        unfinished = false;
     }
 
     /** Counts a turn that is over, and adds the connection's state to the window. */
     void endWindow(long micros, boolean resending) {
         nowMicros = micros;
-        if (state == State.ANSWERED && !doubted && micros - answeredMicros >= WireLimits.PAUSE) {
+        if (state == State.ANSWERED && !doubted && !unfinished && micros - answeredMicros >= WireLimits.PAUSE) {
             finish(false);
         }
         if (streams != null) {
@@ -306,6 +320,9 @@ final class Conversation implements Turn {
         if (waits && !unsure && micros > beganMicros) {
             row.addWait(calls.operation(), micros - beganMicros);
             numbers.setUnacknowledged(numbers.getUnacknowledged() + (resending ? 1 : 0));
+        }
+        if (isStalled() && !unsure) {
+            row.addWait(calls.operation(), micros - repliedMicros);
         }
         boolean blocked = waits && micros - beganMicros >= LASTING_MICROS;
         if (inTransaction && !unsure && !blocked && micros - transactionMicros >= LASTING_MICROS) {
@@ -410,6 +427,11 @@ final class Conversation implements Turn {
     @Override
     public void keepWaiting() {
         state = justAnswered ? State.WAITING : state;
+    }
+
+    @Override
+    public void setUnfinished(boolean more) {
+        unfinished = more && state == State.ANSWERED;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.gossamer.services.calls;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.text.Escape;
 import io.gossamer.text.Routes;
+import io.gossamer.topology.CallTotals;
 
 /** Puts the failures of calls into words. Only a server's own text is quoted. */
 public final class FailureText {
@@ -36,7 +37,10 @@ public final class FailureText {
             case DROPPED ->
                 isShutOut(failures)
                         ? "does not let " + caller + " in: each connection ends after its first few messages"
-                        : "closes the connections of " + caller + " without a reply";
+                        : "closes the connections of " + caller
+                                + (failures.getCode().equals(CallTotals.CUT_OFF)
+                                        ? " before its replies are complete"
+                                        : " without a reply");
             case ABANDONED -> "does not answer " + caller + " in time";
             default -> "answers " + caller + " with " + reply(failures);
         };

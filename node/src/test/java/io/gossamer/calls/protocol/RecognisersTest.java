@@ -135,6 +135,41 @@ class RecognisersTest {
     }
 
     @Test
+    void aReplyWhoseBodyDoesNotComeHasFailed() {
+        String request = "GET /clip HTTP/1.1\r\n\r\n";
+        String head = "HTTP/1.1 200 OK\r\ncontent-Length: 3000\r\n\r\n";
+        network.flow()
+                .open()
+                .ask(request)
+                .reply(head)
+                .after(2_000)
+                .reply("x".repeat(3_000))
+                .serverCloses();
+        network.flow().open().ask(request).reply(head + "x".repeat(1_000)).clientCloses();
+        network.flow().open().ask("HEAD /clip HTTP/1.1\r\n\r\n").reply(head).serverCloses();
+        network.flow().open().ask(request).reply(head).after(3_000).clientCloses();
+        network.flow().open().ask(request).reply(head + "x".repeat(1_000)).serverCloses();
+
+        assertCounts("{GET /*=2, HEAD /*=1}", "1 DROPPED cut off GET /*", "1 ABANDONED GET /*");
+
+        network.flow().open().ask(request).reply(head).after(3_000);
+        assertThat(network.counts().getWaitingList()).singleElement().matches(waiting -> waiting.getMillis() >= 3_000);
+    }
+
+    @Test
+    void redisFindsAnErrorInATransaction() {
+        String exec = "*1\r\n$4\r\nEXEC\r\n";
+        network.flow()
+                .open()
+                .ask(exec)
+                .reply("*2\r\n:1\r\n+OK\r\n")
+                .ask(exec)
+                .reply("*2\r\n:1\r\n-WRONGTYPE wrong kind of value\r\n");
+
+        assertCounts("{EXEC=1}", "1 REJECTED WRONGTYPE EXEC: WRONGTYPE wrong kind of value");
+    }
+
+    @Test
     void anUploadWaitsOnlySinceItsLastByte() {
         flow.open().ask("PUT /file HTTP/1.1\r\n\r\n").after(60_000).ask("more of the file");
 
