@@ -18,6 +18,8 @@ final class CallCounter {
     /** What is said of a pair's trouble stays in its reports for this long. */
     private static final long DESCRIBED_MILLIS = 120_000;
 
+    private static final long HANG_MILLIS = 60_000;
+
     /** A pair that the observer no longer reports is left out after this time. */
     private static final long UNSEEN_MILLIS = 60_000;
 
@@ -66,7 +68,12 @@ final class CallCounter {
                 pair.failed = Optional.of(calls);
                 pair.failedMillis = nowMillis;
             }
-            if (calls.delays().stalled() > 0) {
+            // A call that hangs counts in every window. When it ends, those counts must not be given as a share of slow
+            // calls.
+            boolean hangEnds = calls.delays().hanging() == 0
+                    && nowMillis - pair.stalledMillis < HANG_MILLIS
+                    && pair.stalled.filter(before -> before.delays().isHang()).isPresent();
+            if (calls.delays().stalled() > 0 && !hangEnds) {
                 pair.stalled = Optional.of(calls);
                 pair.stalledMillis = nowMillis;
             }
@@ -128,10 +135,12 @@ final class CallCounter {
         pair.stalled
                 .filter(any ->
                         nowMillis - pair.stalledMillis < DESCRIBED_MILLIS || pair.counter.isNoteworthy(nowMillis))
-                .map(JudgedCalls::delays)
-                .ifPresent(delays -> calls.setHanging(2 * delays.hanging() > delays.stalled() ? delays.hanging() : 0)
-                        .setSlowMillis((float) delays.millis())
-                        .setUsualMillis((float) delays.usualMillis()));
+                .ifPresent(window -> calls.setHanging(
+                                window.delays().isHang() ? window.delays().hanging() : 0)
+                        .setOthersAnswered(window.succeeded() > 0
+                                && habit.recentPerSecond() > (1 - CallLimits.STOPPED_SHARE) * habit.usualPerSecond())
+                        .setSlowMillis((float) window.delays().millis())
+                        .setUsualMillis((float) window.delays().usualMillis()));
         pair.latest
                 .stop()
                 .filter(stop -> nowMillis - pair.seenMillis < UNSEEN_MILLIS / 4)

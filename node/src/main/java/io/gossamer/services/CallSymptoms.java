@@ -172,7 +172,7 @@ final class CallSymptoms {
                                 : percent(worst.getLostOperationShare()) + " of " + worst.getLostOperation())
                         + calls + " are lost"
                 : !errors && worst.getHanging() > 0
-                        ? calls.strip() + " get no answer"
+                        ? (pair.any(Calls::getOthersAnswered) ? "some" + calls : calls.strip()) + " get no answer"
                         : percent(counts.share()) + " of" + calls + (errors ? " fail" : " are slow");
         String detail = errors
                 ? worst.getFailure().isEmpty() ? "" : ": it " + worst.getFailure()

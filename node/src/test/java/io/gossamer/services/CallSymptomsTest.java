@@ -15,6 +15,7 @@ import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.ServiceId;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Each case runs on several seeds, after three healthy minutes. {@code -Dseeds} asks for more. */
@@ -120,6 +121,16 @@ class CallSymptomsTest {
     }
 
     @Test
+    void aHangOfSomeCallsIsNotGivenAsOneOfAll() throws Exception {
+        raises(
+                QUERIES,
+                system -> system.pair("worker", "db").calls(8, 2).waits(20, system.seconds),
+                60,
+                true,
+                "some calls from worker to db get no answer.*");
+    }
+
+    @Test
     void callersThatGiveUpAreTheSameTroubleAsTheHang() throws Exception {
         raises(
                 QUERIES,
@@ -162,6 +173,49 @@ class CallSymptomsTest {
         isQuiet(both.andThen(system -> system.pair("worker", "db").waits("rpc A/Store", 0.5)), 180, waits);
         isQuiet(both, 180, both.andThen(system -> system.pair("worker", "db").waits("rpc A/Store", system.seconds)));
         isQuiet(both, 180, reads.andThen(system -> system.pair("worker", "db").waits("rpc A/Watch", system.seconds)));
+    }
+
+    @Test
+    void aStuckOperationThatIsMuchOfTheTrafficIsNamedFromTheStart() throws Exception {
+        Consumer<CalledSystem> reads =
+                system -> system.pair("worker", "db").protocol("http").calls("GET /list", 2, 15);
+        raises(
+                reads.andThen(system -> system.pair("worker", "db").calls("GET /render", 0.8, 15)),
+                reads.andThen(system -> system.pair("worker", "db").waits("GET /render", system.seconds)),
+                90,
+                true,
+                ".*of GET /render calls from worker to db are lost.*");
+    }
+
+    @Test
+    void aLongPollThatGoesQuietIsNoHangButTheCallOfABusyWorkerIs() throws Exception {
+        Function<String, Consumer<CalledSystem>> busy = route -> system -> system.pair("worker", "db")
+                .protocol("http")
+                .calls(route, 1, 900)
+                .waits(route, 0.5);
+        Function<String, Consumer<CalledSystem>> quiet =
+                route -> system -> system.pair("worker", "db").protocol("http").waits(route, system.seconds);
+
+        isQuiet(busy.apply("GET /poll"), 180, quiet.apply("GET /poll"));
+        raises(
+                busy.apply("POST /render"),
+                quiet.apply("POST /render"),
+                90,
+                true,
+                "calls from worker to db get no answer.*");
+    }
+
+    @Test
+    void aHangThatEndsIsNotGivenAsAShareOfSlowCalls() throws Exception {
+        CalledSystem system = after(0, QUERIES)
+                .run(60, each -> each.pair("worker", "db").waits(4, each.seconds))
+                .run(2, QUERIES.andThen(each -> each.pair("worker", "db").calls(2, 60_000)));
+
+        assertThat(system.monitor.symptoms())
+                .singleElement()
+                .extracting(Symptom::summary)
+                .asString()
+                .contains("get no answer");
     }
 
     @Test

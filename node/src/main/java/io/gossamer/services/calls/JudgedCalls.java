@@ -67,6 +67,16 @@ public record JudgedCalls(
             double usualMillis) {
         static final Delays NONE = new Delays(0, 0, 0, 0, 0, false, 0, 0);
 
+        public boolean isHang() {
+            return 2 * hanging > stalled;
+        }
+
+        /** The same when the calls that hang count as failures. */
+        Delays withoutHanging() {
+            return new Delays(
+                    timed - hanging, stalled - hanging, slower, 0, waiting, unacknowledged, millis, usualMillis);
+        }
+
         /** The same with calls that hung until their client gave up, however soon. */
         Delays withAbandoned(int count) {
             int all = Math.max(stalled, hanging + count);

@@ -20,6 +20,9 @@ final class PairBaseline {
     /** A pair polls if this many of its connections do on average. */
     private static final double POLLING_MIN = 0.3;
 
+    /** Fewer long polls than this share of the calls cannot make a pair seem to hang. */
+    private static final double POLLS_SHARE_MIN = 0.2;
+
     private static final double CALLS_PER_LASTING_CONNECTION = 30;
 
     /** A rate below this share of the earlier one has fallen. */
@@ -229,13 +232,8 @@ final class PairBaseline {
                         established && caller.getKind() == CallParty.Kind.PROGRAM,
                         displaced || successes.areDisplacedBy(errorsPerSecond()))
                 : Failures.NONE;
-        // A consumer of an unknown protocol waits for as long as no work arrives.
-        boolean consumer = polls()
-                && isOpaque()
-                && caller.getKind() != CallParty.Kind.OUTSIDE
-                && callee.getKind() != CallParty.Kind.OUTSIDE;
         boolean asks = successes.usualPerSecond() >= oneWay.usualPerSecond() / 2;
-        Delays delayed = established && !consumer && asks
+        Delays delayed = established && !isConsumer() && asks
                 ? delays.judge(
                         counts,
                         thresholds,
@@ -243,10 +241,12 @@ final class PairBaseline {
                         successes.areLost() && !window.getIncomplete() && mayHaveLostThemToWaits(),
                         isHeldUpByOneCall())
                 : Delays.NONE;
-        if (failed.count() == 0 && established) {
-            failed = ofPartialHang(window, delayed).orElse(failed);
-        }
-        if (areGivenUp(failed, delayed)) {
+        Optional<Failures> stuck = failed.count() == 0 && established ? stuckOperation(window) : Optional.empty();
+        failed = stuck.isEmpty() && failed.count() == 0 ? timeouts(delayed).orElse(failed) : failed;
+        if (stuck.isPresent()) {
+            failed = stuck.get();
+            delayed = delayed.withoutHanging();
+        } else if (areGivenUp(failed, delayed)) {
             delayed = delayed.withAbandoned(failed.count());
             failed = new Failures(0, failed.commonest(), "", 0);
         }
@@ -309,17 +309,28 @@ final class PairBaseline {
                 && 2 * failed.count() >= counts.getSucceeded() - delayed.stalled();
     }
 
-    /** A loss that is too small to show in the pair's rate: one operation is stuck, or a program gives calls up after an unusual wait. */
-    private Optional<Failures> ofPartialHang(CallWindow window, Delays delayed) {
+    /** A consumer waits for as long as no work arrives. */
+    private boolean isConsumer() {
+        return caller.getKind() != CallParty.Kind.OUTSIDE
+                && ((polls() && isOpaque() && callee.getKind() != CallParty.Kind.OUTSIDE)
+                        || failures.stuck.pollsPerSecond() > POLLS_SHARE_MIN * successes.usualPerSecond());
+    }
+
+    private Optional<Failures> stuckOperation(CallWindow window) {
+        return failures.stuck
+                .judge(counts, window.getDurationMillis())
+                .filter(stuck ->
+                        isStanding() && !window.getIncomplete() && successes.lostShare() < CallLimits.STOPPED_SHARE);
+    }
+
+    /** A few calls that a program gives up after an unusual wait have failed, even if the loss is too small to show in the rate. */
+    private Optional<Failures> timeouts(Delays delayed) {
         int late = delayed.slower() - delayed.waiting();
         boolean timesOut = late > 0 && caller.getKind() == CallParty.Kind.PROGRAM && !polls() && !successes.areLost();
-        return failures.ofStuckOperation(counts, window.getDurationMillis())
-                .filter(stuck ->
-                        isStanding() && !window.getIncomplete() && successes.lostShare() < CallLimits.STOPPED_SHARE)
-                .or(() -> excess.stream()
-                        .filter(each -> timesOut && each.getKind() == CallFailures.Kind.ABANDONED)
-                        .findFirst()
-                        .map(each -> new Failures(Math.min(late, each.getCount()), Optional.of(each), "", 0)));
+        return excess.stream()
+                .filter(each -> timesOut && each.getKind() == CallFailures.Kind.ABANDONED)
+                .findFirst()
+                .map(each -> new Failures(Math.min(late, each.getCount()), Optional.of(each), "", 0));
     }
 
     /** Whether it stands for unidentified callers, whose trouble has just ceased. */

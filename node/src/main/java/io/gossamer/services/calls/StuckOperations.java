@@ -10,11 +10,15 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Finds an operation of one pair that hangs while the others work: its successes have stopped, and a call of it has waited since. */
 final class StuckOperations {
     /** An operation that has a waiting call for this share of the time is a long poll. */
     private static final double POLLING_MIN = 0.3;
+
+    private static final Pattern POLL_NAME =
+            Pattern.compile("(?i)poll|watch|wait|subscri|listen|receive|events|changes|updates|sync");
 
     private final Map<String, Successes> operations;
     private final Map<String, Double> waitingShares = new HashMap<>();
@@ -41,6 +45,15 @@ final class StuckOperations {
 
     private boolean polls(String operation) {
         return waitingShares.getOrDefault(operation, 0.0) >= POLLING_MIN;
+    }
+
+    /** The usual rate of the long polls that are named as such. Nothing else tells them from the calls of a busy worker, which can hang. */
+    double pollsPerSecond() {
+        return operations.entrySet().stream()
+                .filter(each ->
+                        polls(each.getKey()) && POLL_NAME.matcher(each.getKey()).find())
+                .mapToDouble(each -> each.getValue().usualPerSecond())
+                .sum();
     }
 
     /** The successes that it lacks in the window count as its failures. */

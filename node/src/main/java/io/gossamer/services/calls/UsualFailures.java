@@ -32,7 +32,7 @@ final class UsualFailures {
 
     private final Map<Reason, Allowance> allowances = new HashMap<>();
     private final Map<String, Successes> operations = new HashMap<>();
-    private final StuckOperations stuck = new StuckOperations(operations);
+    final StuckOperations stuck = new StuckOperations(operations);
     private final double[] closedAfterTurns = new double[CallTotals.TURNS_MAX + 1];
     private double learnedMillis;
 
@@ -197,10 +197,6 @@ final class UsualFailures {
                 failed.stream().max(Comparator.comparingInt(CallFailures::getCount)),
                 lost.map(Map.Entry::getKey).orElse(""),
                 lost.map(each -> each.getValue().lostShare()).orElse(0.0));
-    }
-
-    Optional<Failures> ofStuckOperation(CallCounts counts, long millis) {
-        return stuck.judge(counts, millis);
     }
 
     /** Whether it is of a path or a name that nobody usually gets, as a scanner's are. */
