@@ -1,5 +1,6 @@
 package io.gossamer.services;
 
+import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.ServiceHealthReport.Calls;
 import io.gossamer.proto.ServiceHealthReport.Requests;
@@ -172,7 +173,7 @@ final class CallSymptoms {
                                 : percent(worst.getLostOperationShare()) + " of " + worst.getLostOperation())
                         + calls + " are lost"
                 : !errors && worst.getHanging() > 0
-                        ? (pair.any(Calls::getOthersAnswered) ? "some" + calls : calls.strip()) + " get no answer"
+                        ? (pair.any(Calls::getOthersAnswered) ? "some" + calls : calls.strip()) + CausePlan.NO_ANSWER
                         : percent(counts.share()) + " of" + calls + (errors ? " fail" : " are slow");
         String detail = errors
                 ? worst.getFailure().isEmpty() ? "" : ": it " + worst.getFailure()

@@ -28,6 +28,9 @@ public record CausePlan(
     /** The rule of the alerts that stand for incidents. */
     public static final String RULE = PagingLimits.INCIDENT_RULE;
 
+    /** Ends the loss of calls that hang. */
+    public static final String NO_ANSWER = " get no answer";
+
     /** The rule of the alerts of objectives. */
     public static final String OBJECTIVE_RULE = PagingLimits.OBJECTIVE_RULE;
 

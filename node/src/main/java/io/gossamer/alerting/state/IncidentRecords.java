@@ -115,8 +115,14 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
         boolean stillUnclear = before.getKind().equals("unknown")
                 && diagnosis.getKind().equals("unknown")
                 && before.getSymptom().equals(diagnosis.getSymptom());
+        // Calls that hang fail sooner or later, which is no news.
+        boolean timesOut = before.getLoss().endsWith(CausePlan.NO_ANSWER)
+                && before.getIdentity().equals(diagnosis.getIdentity())
+                && before.getMechanism().equals(diagnosis.getMechanism())
+                && before.getSubject().equals(diagnosis.getSubject());
         if (changed
                 && !stillUnclear
+                && !timesOut
                 && (alert.getRule().equals(CausePlan.RULE)
                         ? alert.hasCause()
                         : !diagnosis.getHeadline().isEmpty())

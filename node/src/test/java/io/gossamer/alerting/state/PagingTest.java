@@ -309,18 +309,20 @@ class PagingTest {
         AlertRecord.Builder cause = AlertRecord.newBuilder().setId("c").setRule(CausePlan.RULE);
         cause.addNotificationsBuilder().setState(NotificationState.NOTIFICATION_SENT);
         List<Boolean> resent = new ArrayList<>();
-        for (String diagnosis : List.of("db latency", "db latency", "db errors", "db latency", "stock latency")) {
+        for (String diagnosis : List.of(
+                "db latency", "db latency", "db errors", "db latency", "stock latency", "stock hang", "stock errors")) {
             CauseSuspect suspect = CauseSuspect.newBuilder()
                     .setSubject(diagnosis.substring(0, diagnosis.indexOf(' ')))
-                    .setSymptom(diagnosis.substring(diagnosis.indexOf(' ') + 1))
+                    .setSymptom(diagnosis.endsWith("errors") ? "errors" : "latency")
+                    .setLoss(diagnosis.endsWith("hang") ? "calls" + CausePlan.NO_ANSWER : "")
                     .build();
             StateMoment now = StateMoment.newBuilder().setStateNanos(++second).build();
             CausePlan plan = new CausePlan(
                     Duration.ZERO, Map.of(), Map.of(), Map.of(CausePlan.trouble(cause), suspect), Map.of());
-            new IncidentRecords(plan, state.view(), now).diagnose(cause);
+            new IncidentRecords(plan, state.view(), now).diagnose(cause.setDescribedAt(now));
             resent.add(cause.getGrownAt().equals(now));
         }
-        assertThat(resent).containsExactly(false, false, true, false, true);
+        assertThat(resent).containsExactly(false, false, true, false, true, false, false);
     }
 
     @Test
