@@ -70,6 +70,7 @@ final class Conversation implements Turn {
     private long messageMicros;
     private long answeredMicros;
     private long repliedMicros;
+    private long repliedBytes;
 
     // The data that is being read.
     private boolean begins;
@@ -182,6 +183,7 @@ final class Conversation implements Turn {
         }
         Recogniser reader = recogniser(data, false, !serverSpoke);
         repliedMicros = nowMicros;
+        repliedBytes = (justAnswered ? 0 : repliedBytes) + packet.length;
         serverSpoke = true;
         clientSpokeLast = false;
         afterGap = false;
@@ -264,9 +266,11 @@ final class Conversation implements Turn {
         finish(false);
     }
 
-    /** Whether the rest of an answer is overdue. */
+    /** Whether the rest of an answer is overdue. After more than a receive buffer holds, it may be the client that has stopped reading. */
     private boolean isStalled() {
-        return unfinished && nowMicros - repliedMicros >= WireLimits.SHORT_LIFE;
+        return unfinished
+                && repliedBytes < WireLimits.BUFFERED_BYTES
+                && nowMicros - repliedMicros >= WireLimits.SHORT_LIFE;
     }
 
     /** Whether the client's last words may have asked the server to close. After a gap, it may have closed already. */

@@ -62,6 +62,9 @@ public final class WireLimits {
     /** The copies of a packet on several interfaces come within this time. A later one was sent again. */
     static final long COPY = 100_000;
 
+    /** Hardly any client has a smaller receive buffer. */
+    static final int BUFFERED_BYTES = 16_384;
+
     /** A side that has been quiet for this long has finished speaking. */
     static final long PAUSE = 200_000;
 

@@ -36,8 +36,8 @@ final class CallErrorFormatter {
                     case "refused" -> "connection refused";
                     case "unreachable" -> "no answer";
                     case "handshake" -> "failed TLS handshake";
-                    case "dropped" -> "closed by the server without a reply";
-                    case "abandoned" -> "abandoned by the client before the reply";
+                    case "dropped" -> error.getCode().isEmpty() ? "closed by the server without a reply" : "reply";
+                    case "abandoned" -> "abandoned by the client";
                     case "rejected" -> error.getCode().isEmpty() ? "rejected" : "rejected with";
                     default -> "error";
                 };

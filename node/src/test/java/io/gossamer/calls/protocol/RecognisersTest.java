@@ -157,6 +157,20 @@ class RecognisersTest {
     }
 
     @Test
+    void aDownloadThatItsClientPausesIsNoHang() {
+        Flow download = network.flow()
+                .open()
+                .ask("GET /film HTTP/1.1\r\n\r\n")
+                .reply("HTTP/1.1 200 OK\r\nContent-Length: 400000\r\n\r\n")
+                .reply("x".repeat(30_000))
+                .after(60_000);
+        assertCounts("{}");
+
+        download.clientCloses();
+        assertCounts("{GET /*=1}");
+    }
+
+    @Test
     void redisFindsAnErrorInATransaction() {
         String exec = "*1\r\n$4\r\nEXEC\r\n";
         network.flow()
