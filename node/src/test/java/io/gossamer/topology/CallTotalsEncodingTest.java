@@ -27,7 +27,7 @@ class CallTotalsEncodingTest {
         totals.addFailures(CallFailures.Kind.ERROR, "503", "…", "GET /", 8);
         totals.addClosed(9_000, 2, true);
         totals.latency().add(10_000, 3);
-        totals.waits().add(11_000, 4);
+        totals.addWait("GET /", 11_000);
 
         assertThat(totals.build().getAllFields())
                 .hasSameSizeAs(CallCounts.getDescriptor().getFields());
