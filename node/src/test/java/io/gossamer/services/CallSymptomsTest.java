@@ -422,6 +422,15 @@ class CallSymptomsTest {
     }
 
     @Test
+    void socketsThatADeployClosesAreNoSlowCalls() throws Exception {
+        isQuiet(
+                VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx").waits(300, 600)),
+                30,
+                VISITORS.andThen(system ->
+                        system.pair(OUTSIDE, "nginx").calls(9, 600_000).waits(280 - 9 * system.seconds, 600)));
+    }
+
+    @Test
     void aRestartIsQuiet() throws Exception {
         isQuiet(QUERIES, 8, system -> system.pair("worker", "db").fails(REFUSED, 20));
     }

@@ -20,6 +20,7 @@ final class UsualDelays {
     private final Latencies lives = new Latencies();
     private final Latencies waits = new Latencies();
     private double windows;
+    private CallDurations lastWaits = CallDurations.getDefaultInstance();
 
     void learn(CallCounts counts, long millis) {
         double fading = Math.exp(-millis / CallLimits.MEMORY_MILLIS);
@@ -53,8 +54,9 @@ final class UsualDelays {
         double p95 = latency.quantileMillis(0.95);
         double slowMillis = thresholds.slowMillis().applyAsDouble(p95);
         double stalledMillis = thresholds.stalledMillis().applyAsDouble(p95);
-        int stalled = excess(counts.getLatency(), latency, stalledMillis);
-        int slower = excess(counts.getLatency(), latency, slowMillis);
+        int released = released(counts.getWaits(), stalledMillis);
+        int stalled = Math.max(0, excess(counts.getLatency(), latency, stalledMillis) - released);
+        int slower = Math.max(0, excess(counts.getLatency(), latency, slowMillis) - released);
         double millis = median(counts.getLatency(), slower);
         double usualMillis = latency.quantileMillis(0.5);
         double lifeP95 = lives.quantileMillis(0.95);
@@ -79,6 +81,13 @@ final class UsualDelays {
                 waiting > 0 && 2 * counts.getUnacknowledged() > waiting,
                 waiting >= Math.max(slower, stalled) ? median(counts.getWaits(), waiting) : millis,
                 usualMillis);
+    }
+
+    /** How many of the usual waits have ended since the last window. A server that restarts answers all its quiet WebSockets at once. */
+    private int released(CallDurations present, double thresholdMillis) {
+        long fewer = Latencies.countOver(lastWaits, thresholdMillis) - Latencies.countOver(present, thresholdMillis);
+        lastWaits = present;
+        return (int) Math.max(0, Math.min(fewer, (long) (2 * waits.countOver(thresholdMillis) / Math.max(1, windows))));
     }
 
     /** Beyond chance, and beyond twice their usual number in a window, or their usual share if the traffic has grown. */
