@@ -15,6 +15,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -97,6 +98,7 @@ final class StandardLogs {
                     Stream.of(isServer ? "*.log" : ".log", "/*.log", "/*/*.log", "/*/*/*.log")
                             .forEach(rest -> patterns.add(root + name + rest));
                 }
+                addFromOtherDirectories(name, search, patterns);
             }
         }
         Stream<String> own = WorkloadName.instanceOf(program.getName()).stream().flatMap(instance -> patterns.stream()
@@ -108,6 +110,28 @@ final class StandardLogs {
         return Stream.concat(patterns.stream().limit(PATTERNS_MAX), own)
                 .distinct()
                 .toList();
+    }
+
+    /** A package or a supervisor names the directory, and the file after the program. A web server names its files after its sites. */
+    private void addFromOtherDirectories(String name, FileSearch search, Set<String> patterns) {
+        for (Path file : search.expand(root + "*/" + name + "*log", (directory, unreadable) -> {})) {
+            Path directory = Objects.requireNonNull(file.getParent());
+            if (PLAIN_PATH.matcher(FileNames.text(directory)).matches()
+                    && !isSystemLog(directory)
+                    && !isOfProduct(FileNames.name(directory))) {
+                Stream.of(".*log", "-*.log", "_*.log")
+                        .filter(rest -> FileSearch.matches(name + rest, FileNames.name(file)))
+                        .forEach(rest -> patterns.add(FileNames.text(directory) + "/" + name + rest));
+            }
+        }
+    }
+
+    private static boolean isOfProduct(String directory) {
+        return KNOWN.values().stream().flatMap(List::stream).anyMatch(pattern -> pattern.startsWith(directory + "/"))
+                || Product.ofProgram(directory)
+                        .filter(product ->
+                                product.role() == Product.Role.PROXY || product.role() == Product.Role.WEB_SERVER)
+                        .isPresent();
     }
 
     /** Instances of a program share its patterns. A file belongs to the one whose name ends its own, or that is named after its owner. */

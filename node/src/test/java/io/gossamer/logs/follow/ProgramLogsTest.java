@@ -92,6 +92,29 @@ class ProgramLogsTest {
     }
 
     @Test
+    void aLogThatIsNamedAfterItsProgramIsFoundInTheDirectoryOfAPackageOrASupervisor() throws Exception {
+        Map<String, String> writers = Map.of(
+                "kannel/bearerbox.log", "bearerbox",
+                "supervisor/ingest-stderr---supervisor-k3x9.log", "ingest",
+                "supervisor/notifier.err.log", "notifier",
+                "supervisor/notifiers.log", "",
+                "nginx/ingest.access.log", "",
+                "lighttpd/ingest.log", "",
+                "audit/ingest.log", "");
+        for (String file : writers.keySet()) {
+            append("log/" + file, "");
+        }
+        follower();
+        programs.update(List.of(
+                server(7, "bearerbox", 110),
+                server(8, "ingest", 111).toBuilder().setState("running").build(),
+                server(9, "notifier", 111).toBuilder().setState("running").build()));
+
+        writers.forEach((file, writer) ->
+                assertThat(programs.ofFile(root + "/log/" + file, "")).as(file).isEqualTo(writer));
+    }
+
+    @Test
     void logsAreFollowedAfterTheirProgramHasEndedAndTheDaemonHasRestarted() throws Exception {
         List<String> files = List.of(
                 "log/redmine/default/production.log",
