@@ -13,13 +13,16 @@ public final class Quotation {
 
     private static final int PATH_LENGTH_MIN = 8;
 
-    /** Times, process ids, bracketed levels and loggers, and the ids of requests and connections, in any order. */
+    /** Times, process ids, places in the code, bracketed levels and loggers, and the ids of requests and connections, in any order. */
     private static final Pattern HEADER = Pattern.compile("^(?:(?:"
             + String.join(
                     "|",
                     "\\d{1,10}:[MCSX] \\d\\d? \\w{3} \\d{4} [\\d:.]{8,12} [#*.-]",
                     "\\[?(?:\\d{4}[-/]\\d\\d[-/]\\d\\d|\\d\\d-\\w{3}-\\d{4})[T ] ?\\d[\\d:.,]{6,17}(?:Z| ?[+-][\\d:]{4,5}| UTC)?]?:?(?: \\d{1,10}(?= \\[))?",
                     "\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d{1,9})?",
+                    "1\\d{9}(?:\\.\\d{1,9})?:",
+                    "(?:: )?\\([\\w-]{1,40}\\.c\\.\\d{1,5}\\)",
+                    "-",
                     "Worker (?:[\\w.-]{1,64}: job [\\p{XDigit}-]{36}:?|\\p{XDigit}{32}:)",
                     "\\[[\\w:.-]{1,24}]",
                     "\\[(?:pid|client) [^]]{1,60}]",

@@ -21,6 +21,9 @@ class QuotationTest {
                 "[01-Jan-2027 09:55:50] ",
                 "[webserver] 3bbf45ae-135c-4599-b709-95af55019b1c ",
                 "[1] WARNING C-0x563a4b615900: ",
+                "1798970926: ",
+                "[httpd] [500] - ",
+                ": (gw_backend.c.274) ",
                 ""
             })
     void aQuotationStartsAtTheMessage(String header) {

@@ -22,6 +22,9 @@ final class Updates {
         CauseSuspect before = lead.getCause();
         boolean same = before.getIdentity().equals(found.getIdentity());
         boolean cameBackBroken = same && cause.failsAfterRestart() && isInterruption(before);
+        if (same && cause.ongoing() && isUnsent(lead) && runsAgain(found, before)) {
+            return found;
+        }
         // The sample moves on, so the trigger drops out of it, and then the fault's end is mistaken for another one.
         if (!cause.ongoing()
                 || SymptomGroups.isStuckBehind(cause, before)
@@ -69,11 +72,21 @@ final class Updates {
 
     /** Better proof needs no second analysis while the first message still waits in its group. */
     private static boolean improvesUnsent(CauseSuspect found, AlertRecord lead) {
-        return lead.getNotificationsList().stream()
-                        .allMatch(message -> message.getReceiver().equals("log") || !message.hasDoneAt())
+        return isUnsent(lead)
                 && Mechanism.of(found)
                         .flatMap(now -> Mechanism.of(lead.getCause()).map(then -> !then.proof.isAtLeast(now.proof)))
                         .orElse(false);
+    }
+
+    /** An analysis in the middle of a restart finds the program stopped. A first message must not say so once it is seen to run. */
+    private static boolean runsAgain(CauseSuspect found, CauseSuspect before) {
+        return before.getMechanism().equals(Mechanism.STOPPED.label())
+                && Mechanism.of(found).filter(now -> !now.isHard()).isPresent();
+    }
+
+    private static boolean isUnsent(AlertRecord lead) {
+        return lead.getNotificationsList().stream()
+                .allMatch(message -> message.getReceiver().equals("log") || !message.hasDoneAt());
     }
 
     private static boolean isInterruption(CauseSuspect suspect) {

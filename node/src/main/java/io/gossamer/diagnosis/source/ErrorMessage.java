@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.source;
 import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.telemetry.query.Templates;
 import io.gossamer.text.Escape;
+import io.gossamer.text.HostNames;
 import io.gossamer.text.Quotation;
 import io.gossamer.text.VisitorText;
 import io.gossamer.topology.Entity;
@@ -184,7 +185,10 @@ final class ErrorMessage {
             Matcher name = NAME.matcher(own);
             return name.find()
                     ? Optional.of(Entity.endpoint(node, Objects.requireNonNullElse(name.group(1), name.group(2)), 0))
-                    : Optional.empty();
+                    : endpointIn(own, node)
+                            .or(() -> urlIn(CALLED_URL, own, node))
+                            .filter(called -> called.port() > 0 && !HostNames.isAddress(called.name()))
+                            .map(called -> Entity.endpoint(node, called.name(), 0));
         }
         return endpointIn(relayed ? "" : upstream, node)
                 .or(() -> endpointIn(own, node))

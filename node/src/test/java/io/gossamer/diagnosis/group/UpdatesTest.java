@@ -34,6 +34,9 @@ class UpdatesTest {
         "no_answer, db,   error,      10, false",
         "no_answer, db,   error,      90, true",
         "no_answer, db,   limit,      10, true",
+        "stopped,   db,   changed,    10, true",
+        "stopped,   db,   unresolved, 10, false",
+        "stopped,   app,  error,      10, false",
         "error,     db,   stopped,    10, true",
         "no_answer, disk, error,      10, true"
     })

@@ -30,6 +30,8 @@ class ErrorMessageTest {
             F, [2026-01-02T03:04:05 #7] FATAL -- :   ~NoMethodError (undefined method a):~app/b.rb:10 \
             | ERROR | `` | NoMethodError (undefined method a):
             dial tcp: lookup pay.test on 10.0.0.53:53: no such host | UNRESOLVED | pay.test | dial tcp: lookup pay.test on 10.0.0.53:53: no such host
+            HTTPConnectionPool(host='db.test', port=8086): [Errno -2] Name or service not known \
+            | UNRESOLVED | db.test | HTTPConnectionPool(host='db.test', port=8086): [Errno -2] Name or service not known
             write to 10.0.0.9:51234: broken pipe | WARNING | `` | write to 10.0.0.9:51234: broken pipe
             Exception on /a [GET]~  File "a.py"~a.errors.UndefinedColumn: no b | ERROR | `` | a.errors.UndefinedColumn: no b
             F3D70147E: to=<a@b.test>, relay=mx.test[10.0.0.4]:25, delay=0, dsn=4.7.1, status=deferred (banned) | ERROR | 10.0.0.4:25 | status=deferred (banned)

@@ -38,7 +38,7 @@ final class FailedCalls implements EntityRule {
                                             || deeper.path().size() > 1
                                     : deeper.convinces()
                                             && !deeper.is(Mechanism.CHANGED)
-                                            && (!isQuotation(pointer.seen())
+                                            && (!(isQuotation(pointer.seen()) || shown.is(Mechanism.CERTIFICATE))
                                                     || !deeper.is(Mechanism.ERROR)
                                                     || deeper.path().size() > 1));
                 });
