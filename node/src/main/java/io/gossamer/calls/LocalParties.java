@@ -40,6 +40,9 @@ final class LocalParties {
     /** By user and control group, the one application among their programs. */
     private final Map<CallReport.Owner, String> applications = new HashMap<>();
 
+    /** By user and control group, the user's name, if several programs have had them. */
+    private final Map<CallReport.Owner, String> users = new HashMap<>();
+
     private long askedMillis;
 
     LocalParties(String node) {
@@ -90,10 +93,12 @@ final class LocalParties {
 
     synchronized void addCallers(Collection<CallReport.Owner> asked, LocalCallers found, long nowMillis) {
         asked.forEach(owner -> owners.put(owner, found.byOwner().getOrDefault(owner, owners.getOrDefault(owner, ""))));
-        if (byCreator.size() + applications.size() > ENTRIES_MAX) {
+        if (byCreator.size() + applications.size() + users.size() > ENTRIES_MAX) {
             byCreator.clear();
             applications.clear();
+            users.clear();
         }
+        found.users().forEach((owner, user) -> users.put(creator(owner), user));
         found.applications().forEach((owner, program) -> applications.put(creator(owner), program));
         // Root and the top control group are shared by many programs.
         found.byOwner().entrySet().stream()
@@ -132,8 +137,11 @@ final class LocalParties {
     /** Empty unless the client is on this host. */
     synchronized Optional<CallParty> caller(String address, Optional<CallReport.Owner> owner, int serverPort) {
         if (isHosts(address)) {
-            return Optional.of(
-                    party(owner.map(each -> programOf(each, serverPort)).orElse("")));
+            String program = owner.map(each -> programOf(each, serverPort)).orElse("");
+            String user = owner.filter(each -> program.isEmpty())
+                    .map(each -> users.get(creator(each)))
+                    .orElse("");
+            return Optional.of(party(program).toBuilder().setUser(user).build());
         }
         return Optional.ofNullable(containers.get(address)).map(named -> party(named.program()));
     }

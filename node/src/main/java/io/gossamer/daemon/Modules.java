@@ -294,6 +294,7 @@ final class Modules implements AutoCloseable {
                 metrics.stored(),
                 links.windows(),
                 changes.log()));
+        serviceAlerts.useCrashes(topology.sources()::crashes);
         serviceAlerts.judgedCalls().subscribe(calls -> topology.sources().calls.add(calls, clock.wallMillis()));
         hostAlerts.completeWith(scanned ->
                 topology.sources().complete(scanned, () -> hostAlerts.open().orElse(List.of())));

@@ -15,6 +15,7 @@ import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Source;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -55,6 +56,13 @@ public final class LocalSources {
                         exits.addTo(scanned, clock.wallMillis()).stream(),
                         floods.find(clock.wallMillis(), open).stream())
                 .toList();
+    }
+
+    /** The programs without a listener that have ended after an error, with the time at which each last ran. */
+    public Map<String, Long> crashes() {
+        Map<String, Long> ended = sockets.endedWorkers();
+        ended.entrySet().removeIf(each -> !exits.endedWithError(each.getKey(), each.getValue()));
+        return ended;
     }
 
     public <S extends Source> S add(S source) {

@@ -119,7 +119,7 @@ final class CallCounter {
                 .setCounts(pair.counter.describe(nowMillis))
                 .setCaller(key.caller())
                 .setFromOutside(pair.latest.caller().getKind() == CallParty.Kind.OUTSIDE)
-                .setFromUnknown(pair.latest.caller().getKind() == CallParty.Kind.HOST)
+                .setFromUnknown(CallJudge.isUnknown(pair.latest.caller()))
                 .setToOutside(pair.latest.callee().getKind() == CallParty.Kind.OUTSIDE)
                 .setProtocol(habit.protocol())
                 .setUsualPerSecond((float) habit.usualPerSecond())

@@ -221,6 +221,11 @@ public final class RequestCounter {
         judge.addSockets(sample);
     }
 
+    /** See {@link CallJudge#useCrashes}. */
+    public void useCrashes(Supplier<Map<String, Long>> source) {
+        judge.useCrashes(source);
+    }
+
     /** Returns what it has made of them, for the search for causes. */
     public synchronized List<JudgedCalls> addCalls(CallWindow window) {
         List<JudgedCalls> judged = judge.judge(window);

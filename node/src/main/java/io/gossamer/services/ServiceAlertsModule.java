@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -135,6 +136,11 @@ public final class ServiceAlertsModule implements NodeModule {
     /** This node's calls, compared with their past. Published on the thread that reads them. */
     public Topic<List<JudgedCalls>> judgedCalls() {
         return judgedCalls;
+    }
+
+    /** See {@link RequestCounter#useCrashes}. */
+    public void useCrashes(Supplier<Map<String, Long>> source) {
+        counter.useCrashes(source);
     }
 
     private void addCalls(CallWindow window) {

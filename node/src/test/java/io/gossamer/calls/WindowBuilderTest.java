@@ -35,6 +35,7 @@ class WindowBuilderTest {
             host("h3", "10.0.0.3").build());
     private Map<CallReport.Owner, String> byOwner = Map.of(WORKER, "worker", DAEMON, LocalCallers.DAEMON);
     private Map<CallReport.Owner, String> applications = Map.of();
+    private Map<CallReport.Owner, String> users = Map.of();
     private long nowMillis = 1_000_000;
 
     private static CallReport.Owner owner(int uid, long inode) {
@@ -88,7 +89,9 @@ class WindowBuilderTest {
         CallReport report = filled.build();
         local.questionsAbout(report)
                 .ifPresent(asked -> local.addCallers(
-                        asked, new LocalCallers(byOwner, applications, Map.of("172.17.0.9", "mailer")), nowMillis));
+                        asked,
+                        new LocalCallers(byOwner, applications, users, Map.of("172.17.0.9", "mailer")),
+                        nowMillis));
         builder.build(report);
         MeshParties leader = new MeshParties(new ProgramMap(mesh));
         remote.takeQuestions(nowMillis)
@@ -202,5 +205,16 @@ class WindowBuilderTest {
                         .getCounts()
                         .getSucceeded())
                 .isEqualTo(40);
+    }
+
+    @Test
+    void programsThatShareAUserAreKeptApartFromTheHostsOtherCallers() {
+        byOwner = Map.of(WORKER, "");
+        users = Map.of(WORKER, "shop");
+        assertThat(window(1, row("127.0.0.1", "127.0.0.1", 6379).setOwner(WORKER), row("127.0.0.1", "127.0.0.1", 6379))
+                        .getPairsList())
+                .extracting(pair ->
+                        pair.getCaller().getName() + "/" + pair.getCaller().getUser())
+                .containsExactly("h1/shop", "h1/");
     }
 }

@@ -8,11 +8,13 @@ import static io.gossamer.proto.CallFailures.Kind.REFUSED;
 import static io.gossamer.proto.CallFailures.Kind.REJECTED;
 import static io.gossamer.services.CalledSystem.HOST;
 import static io.gossamer.services.CalledSystem.OUTSIDE;
+import static io.gossamer.services.CalledSystem.SHARED_USER;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.config.ConfigException;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.ServiceId;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -332,6 +334,64 @@ class CallSymptomsTest {
                 60,
                 true,
                 "worker .* db, and is frozen");
+    }
+
+    @Test
+    void aWorkerThatEndsAfterAnErrorPagesAlsoIfItSharesItsUser() throws Exception {
+        for (String caller : List.of("worker", SHARED_USER)) {
+            Consumer<CalledSystem> works = system -> {
+                system.counter.useCrashes(Map::of);
+                system.pair(caller, "db").calls(5, 2);
+            };
+            raises(
+                    works,
+                    system -> system.counter.useCrashes(
+                            () -> Map.of("worker", system.wallMillis() - 1_000L * system.seconds)),
+                    60,
+                    true,
+                    "(worker .* db, and|user shop on h1 .* db, and worker) has ended after an error");
+            isQuiet(works, 200, system -> system.counter.useCrashes(() -> Map.of("worker", 1L)));
+        }
+    }
+
+    @Test
+    void aServerThatKeepsCuttingOffProgramsOfOneUserWarns() throws Exception {
+        raises(
+                system -> system.pair(SHARED_USER, "broker").calls(4, 300).open(2, 2),
+                system -> system.pair(SHARED_USER, "broker")
+                        .calls(4, 300)
+                        .open(1, 1)
+                        .fails(DROPPED, 0.6),
+                90,
+                false,
+                ".* calls from user shop on h1 to broker fail: it closes the connections .*");
+    }
+
+    @Test
+    void aConsumerWhosePacketsAreNotAcknowledgedPages() throws Exception {
+        raises(
+                system -> system.pair("worker", "broker").calls(4, 300).open(2, 2),
+                system -> system.pair("worker", "broker").open(2, 2).unacknowledged(2, system.seconds),
+                40,
+                true,
+                "calls from worker to broker get no answer.*");
+    }
+
+    @Test
+    void aHeartbeatOnAnIdleConnectionIsNoHangUnlessRequestsPileUpBehindIt() throws Exception {
+        Consumer<CalledSystem> beats =
+                system -> system.pair("worker", "gateway").open(1, 0).oneWay(system.seconds % 30 == 0 ? 1 : 0);
+        Consumer<CalledSystem> works =
+                beats.andThen(system -> system.pair("worker", "gateway").calls(2, 1));
+        Consumer<CalledSystem> idle =
+                beats.andThen(system -> system.pair("worker", "gateway").waits(1, system.seconds));
+        isQuiet(works, 200, idle);
+        raises(
+                works,
+                idle.andThen(system -> system.pair("worker", "gateway").oneWay(3)),
+                60,
+                true,
+                "calls from worker to gateway get no answer.*");
     }
 
     @Test

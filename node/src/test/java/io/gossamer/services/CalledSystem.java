@@ -23,6 +23,7 @@ import java.util.function.Consumer;
 final class CalledSystem implements Clock {
     static final String OUTSIDE = "";
     static final String HOST = "h1";
+    static final String SHARED_USER = "shop's programs";
 
     private static final int WINDOW_SECONDS = 2;
 
@@ -75,6 +76,16 @@ final class CalledSystem implements Clock {
         Pair waits(int calls, double seconds) {
             totals.waits().add((long) (1e6 * seconds), calls);
             return this;
+        }
+
+        Pair oneWay(int messages) {
+            totals.numbers().setOneWay(messages);
+            return this;
+        }
+
+        Pair unacknowledged(int calls, double seconds) {
+            totals.numbers().setUnacknowledged(calls);
+            return waits(calls, seconds);
         }
 
         Pair open(int connections, int polling) {
@@ -200,6 +211,9 @@ final class CalledSystem implements Clock {
         CallParty.Builder party = CallParty.newBuilder().setName(name);
         if (name.isEmpty() || name.contains(".")) {
             return party;
+        }
+        if (name.equals(SHARED_USER)) {
+            return party(HOST).setUser("shop");
         }
         return name.equals(HOST)
                 ? party.setKind(CallParty.Kind.HOST).setNode(HOST)

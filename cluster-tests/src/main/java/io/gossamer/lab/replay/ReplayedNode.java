@@ -113,6 +113,7 @@ final class ReplayedNode implements AutoCloseable {
         watcher = new ChangeWatcher(name, clock, changes);
         access = new AccessLogs(clock);
         sources = new LocalSources(name, clock, LogParser::message);
+        counter.useCrashes(sources::crashes);
         sources.add((inquiry, facts) -> WorkloadStates.of(workloads).observe(inquiry, facts));
     }
 

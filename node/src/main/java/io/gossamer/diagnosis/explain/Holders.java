@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says who holds what a server's other clients need: a lock, or most of its connections. */
@@ -61,7 +62,7 @@ final class Holders {
         return Durations.format(Duration.ofSeconds((seen.lastMillis() - seen.onsetMillis()) / 1000));
     }
 
-    /** The program that owns the port, the container that has the address, or the server's only caller on that host. */
+    /** The programs that may own the port, or the container that has the address. */
     private static String client(Entity server, Entity end, Topology topology) {
         Optional<Entity> container = topology.containerAt(end.name());
         Optional<String> host = topology.hostOf(end);
@@ -71,8 +72,12 @@ final class Holders {
         List<Entity> owners = topology.pointingAt(server, Kind.CONNECTS_FROM).stream()
                 .filter(seen -> seen.entity().node().equals(host.get()) && Math.round(seen.value()) == end.port())
                 .map(Observation::entity)
+                .distinct()
                 .toList();
-        return owners.size() == 1 ? owners.get(0).label() : "a client on " + host.get();
+        String names = owners.stream().map(Entity::name).sorted().collect(Collectors.joining(" or "));
+        return owners.size() == 1
+                ? owners.get(0).label()
+                : (owners.isEmpty() ? "a client" : names) + " on " + host.get();
     }
 
     /** Who holds most of a full server's connections, or who has just come to one that stopped answering. */

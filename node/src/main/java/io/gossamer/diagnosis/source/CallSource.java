@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** Observes from measured calls who calls whom, and how each pair's calls fail, wait or have stopped. Thread-safe. */
@@ -43,8 +44,11 @@ public final class CallSource implements Source {
 
     private record Trouble(Call call, Kind kind) {}
 
-    /** @param service whose symptom it would raise */
-    private record Run(Observation seen, String service, int windows) {}
+    /**
+     * @param service whose symptom it would raise
+     * @param crashed the program with whose end the calls stopped
+     */
+    private record Run(Observation seen, String service, int windows, Optional<String> crashed) {}
 
     /** A program and the name of an outside server that it calls. Several names may share an address. */
     private record Use(Entity caller, Entity address, String name) {}
@@ -165,7 +169,13 @@ public final class CallSource implements Source {
                 .commonest()
                 .filter(each -> each.getKind() == CallFailures.Kind.ABANDONED)
                 .isPresent();
-        if (delays.slower() == 0 || gaveUp || delays.slower() < SLOWER_SHARE_MIN * delays.timed()) {
+        // A subscriber's wait for its next message is long by chance.
+        int polls = calls.habit().polls() && delays.hanging() == 0
+                ? calls.rows().stream()
+                        .mapToInt(row -> row.getCounts().getPolling())
+                        .sum()
+                : 0;
+        if (delays.slower() <= polls || gaveUp || delays.slower() < SLOWER_SHARE_MIN * delays.timed()) {
             return;
         }
         String caller = CallJudge.nameOf(calls.caller());
@@ -194,7 +204,8 @@ public final class CallSource implements Source {
                                         calls.habit().usualPerSecond())
                                 .pointingAt(call.callee()),
                         CallJudge.nameOf(calls.caller()),
-                        WINDOWS_MIN));
+                        WINDOWS_MIN,
+                        stop.crashed()));
     }
 
     private void extend(JudgedCalls calls, Entity callee, Kind kind, String text, int count, long nowMillis) {
@@ -206,7 +217,7 @@ public final class CallSource implements Source {
         boolean gauge = kind == Kind.WAITS || kind == Kind.UNANSWERED;
         runs.merge(
                 new Trouble(call, kind),
-                new Run(seen, calls.callee().getName(), 1),
+                new Run(seen, calls.callee().getName(), 1, Optional.empty()),
                 (before, now) -> new Run(
                         new Observation(
                                 seen.entity(),
@@ -218,7 +229,8 @@ public final class CallSource implements Source {
                                 seen.quotation(),
                                 seen.pointsAt()),
                         now.service(),
-                        before.windows() + 1));
+                        before.windows() + 1,
+                        Optional.empty()));
     }
 
     @Override
@@ -246,7 +258,7 @@ public final class CallSource implements Source {
             facts.add(
                     Entity.service(run.service()),
                     Edge.Kind.MEASURED_AT,
-                    call.caller(),
+                    run.crashed().map(program -> Entity.instance(node, program)).orElse(call.caller()),
                     run.seen().lastMillis());
             if (trouble.kind() != Kind.CALLS_STOPPED) {
                 facts.add(

@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.source;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.inventory.LastLines;
@@ -21,6 +22,8 @@ public final class ExitReasons {
     private static final long RECENT_MILLIS = 30_000;
     private static final int LENGTH_MAX = 240;
     private static final Pattern EXCEPTION = Pattern.compile("\\w(Error|Exception)\\b");
+    private static final Pattern STOPPING =
+            Pattern.compile("(?i)interrupt|SystemExit|SignalException|sigterm|shutdown");
 
     private final LogSource logs;
     /** By the id of each current condition; empty if no error came before it. */
@@ -38,6 +41,14 @@ public final class ExitReasons {
                         ? explained(each, nowMillis)
                         : each)
                 .toList();
+    }
+
+    /** Whether a program's last words were a new error, other than those that a planned stop causes. Thread-safe. */
+    public boolean endedWithError(String program, long lastRanMillis) {
+        return newError(program, lastRanMillis - CauseThresholds.QUIET_MILLIS / 4)
+                .filter(reason -> !STOPPING.matcher(reason).find()
+                        && !ErrorMeaning.isAny(reason, ErrorMeaning.CANCELLED, ErrorMeaning.DISCONNECTED))
+                .isPresent();
     }
 
     private HostCondition explained(HostCondition crash, long nowMillis) {

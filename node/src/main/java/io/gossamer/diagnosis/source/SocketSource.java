@@ -183,16 +183,18 @@ public final class SocketSource implements Source {
         relations.forEach((relation, millis) -> facts.add(relation.from(), relation.kind(), relation.to(), millis));
         resends.observe(inquiry, facts);
         observeListeners(recent.getLast(), facts);
-        observeWorkers(recent.getLast(), facts);
+        endedWorkers()
+                .forEach((name, millis) -> facts.add(Observation.of(
+                        Entity.instance(node, name),
+                        Observation.Kind.STOPPED,
+                        millis,
+                        recent.getLast().getAtMillis())));
         recent.getLast().getInstancesList().forEach(instance -> observeProcess(instance, inquiry, facts));
-        recent.getLast().getFlowsList().forEach(flow -> flow.getLocalPortsList()
-                .forEach(port -> facts.add(Observation.of(
-                                callers(flow).get(0),
-                                Observation.Kind.CONNECTS_FROM,
-                                inquiry.nowMillis(),
-                                inquiry.nowMillis())
-                        .measuring(port, 0)
-                        .pointingAt(endpoint(flow)))));
+        recent.getLast().getFlowsList().forEach(flow -> callers(flow).forEach(caller -> flow.getLocalPortsList()
+                .forEach(port -> facts.add(
+                        Observation.of(caller, Observation.Kind.CONNECTS_FROM, inquiry.nowMillis(), inquiry.nowMillis())
+                                .measuring(port, 0)
+                                .pointingAt(endpoint(flow))))));
         // One sample may have caught a passing moment, or may predate the fault.
         if (recent.size() > 1) {
             facts.add(Observation.of(
@@ -264,8 +266,10 @@ public final class SocketSource implements Source {
                         .findFirst());
     }
 
-    /** A program without a listener has stopped if it is gone after minutes of running. */
-    private void observeWorkers(SocketSample latest, Facts facts) {
+    /** The programs without a listener that are gone after minutes of running, with the time at which each last ran. */
+    public synchronized Map<String, Long> endedWorkers() {
+        SocketSample latest = recent.isEmpty() ? SocketSample.getDefaultInstance() : recent.getLast();
+        Map<String, Long> ended = new LinkedHashMap<>();
         Set<String> gone = new TreeSet<>();
         history.forEach(sample -> sample.getInstancesList().stream()
                 .filter(each -> each.getStartedMillis() > 0
@@ -279,9 +283,10 @@ public final class SocketSource implements Source {
             if (relation.kind() == Edge.Kind.RUNS_ON
                     && gone.contains(relation.from().name())
                     && latest.getAtMillis() - millis > RECENT_MILLIS) {
-                facts.add(Observation.of(relation.from(), Observation.Kind.STOPPED, millis, latest.getAtMillis()));
+                ended.put(relation.from().name(), millis);
             }
         });
+        return ended;
     }
 
     private void observeProcess(SocketSample.Instance instance, Inquiry inquiry, Facts facts) {

@@ -13,16 +13,19 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Names the programs behind the sockets and addresses that the observer of calls reports. For the scanning thread. */
-record CallerNames(Discovery discovery, Pods pods, Function<Family, String> name) {
+record CallerNames(Discovery discovery, Pods pods, Function<Family, String> name, UserNames userNames) {
     LocalCallers of(Collection<CallReport.Owner> owners) {
         SocketOwners sockets = discovery.owners();
         Map<CallReport.Owner, String> byOwner = new HashMap<>();
         Map<CallReport.Owner, String> applications = new HashMap<>();
+        Map<CallReport.Owner, String> users = new HashMap<>();
+        Map<Integer, String> byUid = new HashMap<>();
         for (CallReport.Owner owner : owners) {
-            List<Family> possible = sockets.ofConnection(owner.getCgroup(), owner.getUid(), owner.getInode())
-                    .map(List::of)
-                    .orElseGet(() -> sockets.candidates(owner.getCgroup(), owner.getUid()));
+            List<Family> possible = sockets.callers(owner.getCgroup(), owner.getUid(), owner.getInode());
             commonName(possible.stream()).ifPresent(program -> byOwner.put(owner, program));
+            if (owner.getUid() != 0 && "".equals(byOwner.get(owner))) {
+                users.put(owner, byUid.computeIfAbsent(owner.getUid(), userNames::of));
+            }
             commonName(possible.stream().filter(family -> !isFrontEnd(family)))
                     .ifPresent(program -> applications.put(owner, program));
         }
@@ -34,7 +37,7 @@ record CallerNames(Discovery discovery, Pods pods, Function<Family, String> name
                                 pods.find(family.scope().platformId()).stream()
                                         .flatMap(pod -> pod.addresses().stream()))
                         .forEach(address -> byAddress.put(address, name.apply(family)))));
-        return new LocalCallers(byOwner, applications, byAddress);
+        return new LocalCallers(byOwner, applications, users, byAddress);
     }
 
     /** An empty name if they have several. */

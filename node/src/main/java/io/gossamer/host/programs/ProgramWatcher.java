@@ -73,6 +73,7 @@ public final class ProgramWatcher implements AutoCloseable {
     private final DiagSockets diag = new DiagSockets();
     private final KernelExits exits;
     private final Discovery discovery;
+    private final UserNames users;
     private final InstanceNames instances;
     private List<ProcessEntry> namedRoots = List.of();
     private final ServerTracker tracker;
@@ -127,7 +128,8 @@ public final class ProgramWatcher implements AutoCloseable {
                         && proc.text("1/comm").matches("(systemd\n)?")
                 ? Optional.of(new UnitTracker(node, new Systemd(), journal, new OldFailures(dataDirectory)))
                 : Optional.empty();
-        instances = new InstanceNames(dataDirectory, new UserNames(config.root())::of);
+        users = new UserNames(config.root());
+        instances = new InstanceNames(dataDirectory, users::of);
         discovery = new Discovery(proc, table, this::listSockets);
         sampler = new SocketSampler(
                 table,
@@ -584,7 +586,7 @@ public final class ProgramWatcher implements AutoCloseable {
     }
 
     public LocalCallers callers(Collection<CallReport.Owner> owners) {
-        return new CallerNames(discovery, pods, this::name).of(owners);
+        return new CallerNames(discovery, pods, this::name, users).of(owners);
     }
 
     private static Family merged(List<Family> families) {

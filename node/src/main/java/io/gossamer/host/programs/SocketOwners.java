@@ -181,13 +181,23 @@ final class SocketOwners {
     }
 
     Optional<Family> ofConnection(TcpSocket connection) {
-        return ofConnection(connection.cgroup(), connection.uid(), connection.inode());
+        List<Family> possible = mayHold(connection.cgroup(), connection.uid(), connection.inode());
+        return only(possible, family -> true).or(() -> mainProcessOfUnit(possible));
+    }
+
+    /** The programs that may make a socket's calls. A unit's main process stands for its helpers, but a supervisor's children are equals. */
+    List<Family> callers(long cgroup, int uid, long inode) {
+        List<Family> possible = mayHold(cgroup, uid, inode);
+        return mainProcessOfUnit(possible)
+                .filter(main -> possible.stream()
+                        .noneMatch(other -> !other.equals(main) && other.root().parent == main.root().parent))
+                .map(List::of)
+                .orElse(possible.isEmpty() ? candidates(cgroup, uid) : possible);
     }
 
     /** @param inode 0 for a socket that has been closed */
-    Optional<Family> ofConnection(long cgroup, int uid, long inode) {
-        List<Family> possible = inode == 0 ? candidates(cgroup, uid) : holders(cgroup, uid, inode);
-        return only(possible, family -> true).or(() -> mainProcessOfUnit(possible));
+    private List<Family> mayHold(long cgroup, int uid, long inode) {
+        return inode == 0 ? candidates(cgroup, uid) : holders(cgroup, uid, inode);
     }
 
     /** The families that may hold a socket, newest first. {@code cgroup} is 0 if it is unknown. */

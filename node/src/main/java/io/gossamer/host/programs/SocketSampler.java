@@ -312,13 +312,14 @@ final class SocketSampler {
                             .setWaitMillis(Math.max(flow.getWaitMillis(), progress.waitMillis()));
                 }
             }
+            if (explaining
+                    && !callers.isEmpty()
+                    && Product.atPort(socket.remotePort()).equals(Optional.of(Product.POSTGRESQL))
+                    && flow.getLocalPortsCount() < FLOW_PORTS_MAX
+                    && ports++ < PORTS_MAX) {
+                flow.addLocalPorts(socket.localPort());
+            }
             if (callers.size() == 1) {
-                if (explaining
-                        && Product.atPort(socket.remotePort()).equals(Optional.of(Product.POSTGRESQL))
-                        && flow.getLocalPortsCount() < FLOW_PORTS_MAX
-                        && ports++ < PORTS_MAX) {
-                    flow.addLocalPorts(socket.localPort());
-                }
                 addUnsent(instance(callers.get(0)), socket);
             }
         }

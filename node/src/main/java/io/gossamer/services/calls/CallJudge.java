@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Compares each window of a node's calls with the past of its pairs. Replicas and ports of one name are one callee. Thread-safe. */
@@ -25,11 +26,12 @@ public final class CallJudge {
     public static final String RECONNECTS = "keeps reconnecting to ";
 
     private record Key(CallParty.Kind kind, String caller, String callee) {
+        static Key of(CallParty caller, CallParty callee) {
+            return new Key(caller.getKind(), nameOf(caller), callee.getName());
+        }
+
         static Key of(CallWindow.Pair row) {
-            return new Key(
-                    row.getCaller().getKind(),
-                    row.getCaller().getName(),
-                    row.getCallee().getName());
+            return of(row.getCaller(), row.getCallee());
         }
     }
 
@@ -37,6 +39,7 @@ public final class CallJudge {
     private final BiFunction<String, Double, Double> stalledMillis;
     private final Map<Key, PairBaseline> pairs = new LinkedHashMap<>();
     private Set<String> frozen = Set.of();
+    private Supplier<Map<String, Long>> crashes = Map::of;
     private long uncounted;
 
     /** Both give a threshold from a callee's name and the usual 95th percentile of a pair. */
@@ -48,9 +51,25 @@ public final class CallJudge {
     public static String nameOf(CallParty caller) {
         return switch (caller.getKind()) {
             case PROGRAM -> caller.getName();
-            case HOST -> "programs on " + caller.getNode();
+            case HOST ->
+                (caller.getUser().isEmpty() ? "programs" : "user " + caller.getUser()) + " on " + caller.getNode();
             default -> OUTSIDE;
         };
+    }
+
+    /** Whether its calls are those of programs that keep running, so that no stranger's errors are among them. */
+    static boolean isKnown(CallParty caller) {
+        return caller.getKind() == CallParty.Kind.PROGRAM || !caller.getUser().isEmpty();
+    }
+
+    /** Whether it stands for any program of its host. */
+    public static boolean isUnknown(CallParty caller) {
+        return caller.getKind() == CallParty.Kind.HOST && !isKnown(caller);
+    }
+
+    /** @param source gives the host's programs that have ended after an error, with the Unix time at which each last ran */
+    public synchronized void useCrashes(Supplier<Map<String, Long>> source) {
+        crashes = source;
     }
 
     /** How often a pair had no room. */
@@ -81,10 +100,7 @@ public final class CallJudge {
             stored.getPairsList().stream()
                     .limit(CallLimits.PAIRS_MAX)
                     .forEach(pair -> pairs.put(
-                            new Key(
-                                    pair.getCaller().getKind(),
-                                    pair.getCaller().getName(),
-                                    pair.getCallee().getName()),
+                            Key.of(pair.getCaller(), pair.getCallee()),
                             new PairBaseline(pair, Math.max(1, first.getDurationMillis()))));
         }
     }
@@ -118,7 +134,7 @@ public final class CallJudge {
         judged.replaceAll((pair, calls) ->
                 pair.isRecoveringUnknown() ? calls.withSuccesses(ofKnownCallers(pair, judged)) : calls);
         Set<PairBaseline> suspects = new HashSet<>();
-        pairs.values().forEach(pair -> explainStop(pair, judged, suspects));
+        pairs.values().forEach(pair -> explainStop(pair, judged, suspects, window.getAtMillis()));
         pairs.values().forEach(pair -> pair.learn(window.getDurationMillis(), suspects.contains(pair)));
         pairs.values().removeIf(PairBaseline::isForgotten);
         return List.copyOf(judged.values());
@@ -146,11 +162,11 @@ public final class CallJudge {
 
     /** A connection that fails is gone before its program can be found. So the failures of known callers arrive as those of their host. */
     private boolean displacesOthers(PairBaseline unknown) {
-        if (unknown.caller.getKind() != CallParty.Kind.HOST || unknown.errorsPerSecond() < 0.01) {
+        if (!isUnknown(unknown.caller) || unknown.errorsPerSecond() < 0.01) {
             return false;
         }
         return pairs.values().stream()
-                .anyMatch(known -> known.caller.getKind() == CallParty.Kind.PROGRAM
+                .anyMatch(known -> isKnown(known.caller)
                         && known.caller.getNode().equals(unknown.caller.getNode())
                         && known.callee().getName().equals(unknown.callee().getName())
                         && known.isEstablished()
@@ -162,14 +178,15 @@ public final class CallJudge {
     /** After the repair, the callers that failed without a name succeed with theirs. */
     private static int ofKnownCallers(PairBaseline unknown, Map<PairBaseline, JudgedCalls> judged) {
         return judged.values().stream()
-                .filter(known -> known.caller().getKind() == CallParty.Kind.PROGRAM
+                .filter(known -> isKnown(known.caller())
                         && known.callee().getName().equals(unknown.callee().getName()))
                 .mapToInt(JudgedCalls::succeeded)
                 .sum();
     }
 
-    /** Calls also stop because their work is done. It takes a caller that is frozen, or that keeps trying, to make that trouble. */
-    private void explainStop(PairBaseline pair, Map<PairBaseline, JudgedCalls> judged, Set<PairBaseline> suspects) {
+    /** Calls also stop because their work is done. It takes a caller that is frozen, has crashed or keeps trying to make that trouble. */
+    private void explainStop(
+            PairBaseline pair, Map<PairBaseline, JudgedCalls> judged, Set<PairBaseline> suspects, long nowMillis) {
         JudgedCalls own = judged.get(pair);
         if (own == null || own.stop().isEmpty()) {
             return;
@@ -178,17 +195,14 @@ public final class CallJudge {
         Optional<PairBaseline> trying = pairs.values().stream()
                 .filter(other -> other.retries.beganWith(stop.lastedMillis()) && mayBeCallerOf(other, pair))
                 .max(Comparator.comparing(other -> other.retries.failure().isPresent()));
+        Optional<String> crashed = crashed(pair.caller, nowMillis - stop.lastedMillis());
         String reason = frozen.contains(pair.caller.getProgram())
                 ? "is frozen"
-                : trying.map(other -> other.retries.failure().isEmpty()
-                                ? RECONNECTS + other.callee().getName()
-                                : "cannot get through: " + other.callee().getName() + " "
-                                        + FailureText.of(
-                                                other.retries.failure().get(),
-                                                CallJudge.nameOf(other.caller),
-                                                other.protocol()))
+                : trying.map(CallJudge::describeRetries)
+                        .or(() -> crashed.map(program -> (program.equals(pair.caller.getProgram()) ? "" : program + " ")
+                                + "has ended after an error"))
                         .orElse("");
-        judged.put(pair, own.with(new JudgedCalls.Stop(stop.lastedMillis(), reason, stop.awaitsWork())));
+        judged.put(pair, own.with(new JudgedCalls.Stop(stop.lastedMillis(), reason, stop.awaitsWork(), crashed)));
         if (!reason.isEmpty() || (pair.polls() && !stop.awaitsWork())) {
             suspects.add(pair);
         }
@@ -202,13 +216,31 @@ public final class CallJudge {
         });
     }
 
+    private static String describeRetries(PairBaseline trying) {
+        String callee = trying.callee().getName();
+        return trying.retries
+                .failure()
+                .map(failure -> "cannot get through: " + callee + " "
+                        + FailureText.of(failure, nameOf(trying.caller), trying.protocol()))
+                .orElse(RECONNECTS + callee);
+    }
+
+    /** The program that may be this caller, and that ended with an error when the calls stopped. */
+    private Optional<String> crashed(CallParty caller, long stopMillis) {
+        return crashes.get().entrySet().stream()
+                .filter(crash -> Math.abs(crash.getValue() - stopMillis) <= CallLimits.TOGETHER_MILLIS)
+                .map(Map.Entry::getKey)
+                .filter(program -> caller.getKind() == CallParty.Kind.HOST || program.equals(caller.getProgram()))
+                .min(Comparator.naturalOrder());
+    }
+
     /** A program that lives only for moments is not found, so its attempts are those of its host. */
     private static boolean mayBeCallerOf(PairBaseline trying, PairBaseline stopped) {
         boolean sameCallee = trying.callee().getName().equals(stopped.callee().getName());
         boolean fails = trying.retries.failure().isPresent();
         return trying.caller.equals(stopped.caller)
                 ? fails || sameCallee || trying.polls()
-                : trying.caller.getKind() == CallParty.Kind.HOST
+                : isUnknown(trying.caller)
                         && trying.caller.getNode().equals(stopped.caller.getNode())
                         && (fails || (sameCallee && stopped.polls()));
     }

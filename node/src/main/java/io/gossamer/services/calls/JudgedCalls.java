@@ -97,8 +97,9 @@ public record JudgedCalls(
      *
      * @param reason completes "CALLER …" if something shows that it is in trouble; otherwise empty
      * @param awaitsWork whether the caller is seen to wait for work, as it should
+     * @param crashed a program of its host that ended with an error at that time
      */
-    public record Stop(long lastedMillis, String reason, boolean awaitsWork) {}
+    public record Stop(long lastedMillis, String reason, boolean awaitsWork, Optional<String> crashed) {}
 
     JudgedCalls withSuccesses(int more) {
         Delays timed = new Delays(delays.timed() + more, 0, 0, 0, 0, false, 0, delays.usualMillis());

@@ -28,6 +28,8 @@ final class PairBaseline {
     /** A rate below this share of the earlier one has fallen. */
     private static final double FALLEN_SHARE = 0.85;
 
+    private static final double HEARTBEATS_PER_SECOND_MIN = 1 / 150.0;
+
     private static final String TLS = "tls";
 
     private record Window(CallCounts counts, long millis, int bad, boolean lostOperation) {}
@@ -161,6 +163,7 @@ final class PairBaseline {
         boolean gone = successes.areLost() && successes.lostShare() >= CallLimits.STOPPED_SHARE;
         runningMillis = gone ? 0 : runningMillis + millis;
         excess = failures.add(counts, millis, gone ? activity : Math.max(1, activity), isOpaque());
+        oneWay.excess(counts.getOneWay(), millis, 1);
         retries.add(
                 excess, closes.excess(Latencies.count(counts.getLives()), millis, 1), counts.getSucceeded(), millis);
         if (!window.getIncomplete()) {
@@ -229,18 +232,18 @@ final class PairBaseline {
         boolean established = isEstablished();
         Failures failed = established || displaced
                 ? failures.judge(
-                        established && caller.getKind() == CallParty.Kind.PROGRAM,
+                        established && CallJudge.isKnown(caller),
                         displaced || successes.areDisplacedBy(errorsPerSecond()))
                 : Failures.NONE;
         boolean asks = successes.usualPerSecond() >= oneWay.usualPerSecond() / 2;
         Delays delayed = established && !isConsumer() && asks
                 ? delays.judge(
-                        counts,
+                        awaitsNoAnswer() ? counts.toBuilder().clearWaits().build() : counts,
                         thresholds,
                         isOpaque(),
                         successes.areLost() && !window.getIncomplete() && mayHaveLostThemToWaits(),
                         isHeldUpByOneCall())
-                : Delays.NONE;
+                : established ? UsualDelays.ofConsumer(counts, isCutOff(window)) : Delays.NONE;
         Optional<Failures> stuck = failed.count() == 0 && established ? stuckOperation(window) : Optional.empty();
         failed = stuck.isEmpty() && failed.count() == 0 ? timeouts(delayed).orElse(failed) : failed;
         if (stuck.isPresent()) {
@@ -274,8 +277,25 @@ final class PairBaseline {
                 delayed,
                 hasStopped()
                         ? Optional.of(new JudgedCalls.Stop(
-                                successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0))
+                                successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0, Optional.empty()))
                         : Optional.empty());
+    }
+
+    /** The last word on a lasting connection that has gone quiet may be a heartbeat. A client that is held up goes on sending, or never does. */
+    private boolean awaitsNoAnswer() {
+        return isOpaque()
+                && Latencies.count(counts.getWaits()) == 1
+                && counts.getUnacknowledged() == 0
+                && oneWay.usualPerSecond() > Math.max(HEARTBEATS_PER_SECOND_MIN, 2 * closes.usualPerSecond())
+                && oneWay.recentExcessPerSecond() < oneWay.usualPerSecond();
+    }
+
+    /** A consumer may wait for any time, but not for the acknowledgement of its packets. */
+    private boolean isCutOff(CallWindow window) {
+        return !window.getIncomplete()
+                && counts.getUnacknowledged() > 0
+                && successes.areLost()
+                && successes.lostShare() >= CallLimits.STOPPED_SHARE / 2;
     }
 
     /** Quiet WebSockets inside TLS wait too, and users leave. In a partial hang, the waits rise as the successes fall. */
@@ -326,7 +346,7 @@ final class PairBaseline {
     /** A few calls that a program gives up after an unusual wait have failed, even if the loss is too small to show in the rate. */
     private Optional<Failures> timeouts(Delays delayed) {
         int late = delayed.slower() - delayed.waiting();
-        boolean timesOut = late > 0 && caller.getKind() == CallParty.Kind.PROGRAM && !polls() && !successes.areLost();
+        boolean timesOut = late > 0 && CallJudge.isKnown(caller) && !polls() && !successes.areLost();
         return excess.stream()
                 .filter(each -> timesOut && each.getKind() == CallFailures.Kind.ABANDONED)
                 .findFirst()
@@ -335,7 +355,7 @@ final class PairBaseline {
 
     /** Whether it stands for unidentified callers, whose trouble has just ceased. */
     boolean isRecoveringUnknown() {
-        return caller.getKind() == CallParty.Kind.HOST
+        return CallJudge.isUnknown(caller)
                 && sinceBadMillis > 0
                 && sinceBadMillis < CallLimits.QUIET_ADOPTION_MILLIS
                 && successes.recentPerSecond() < CallLimits.STEADY_PER_SECOND;

@@ -57,7 +57,7 @@ final class UsualDelays {
         int released = released(counts.getWaits(), stalledMillis);
         int stalled = Math.max(0, excess(counts.getLatency(), latency, stalledMillis) - released);
         int slower = Math.max(0, excess(counts.getLatency(), latency, slowMillis) - released);
-        double millis = median(counts.getLatency(), slower);
+        double millis = median(counts.getLatency(), Math.max(slower, stalled));
         double usualMillis = latency.quantileMillis(0.5);
         double lifeP95 = lives.quantileMillis(0.95);
         if (opaque && lives.count() >= SHORT_LIVES_MIN && lifeP95 < SHORT_LIFE_MILLIS) {
@@ -81,6 +81,12 @@ final class UsualDelays {
                 waiting > 0 && 2 * counts.getUnacknowledged() > waiting,
                 waiting >= Math.max(slower, stalled) ? median(counts.getWaits(), waiting) : millis,
                 usualMillis);
+    }
+
+    /** Of a pair whose waits say nothing, unless it is cut off. Its successes count as timed, so that they can show a recovery. */
+    static Delays ofConsumer(CallCounts counts, boolean cutOff) {
+        int hanging = cutOff ? counts.getUnacknowledged() : 0;
+        return new Delays(counts.getSucceeded() + hanging, hanging, hanging, hanging, hanging, cutOff, 0, 0);
     }
 
     /** How many of the usual waits have ended since the last window. A server that restarts answers all its quiet WebSockets at once. */

@@ -184,6 +184,11 @@ class ClausesTest {
                                 .measuring(program.equals("psql") ? 51_002 : 51_000, 0)
                                 .pointingAt(DB_ADDRESS)));
         assertThat(explain().getDescription()).contains("; psql on h3 likely holds the lock");
+
+        facts.add(Observation.of(Entity.instance("h3", "migrate"), Kind.CONNECTS_FROM, NOW, NOW)
+                .measuring(51_002, 0)
+                .pointingAt(DB_ADDRESS));
+        assertThat(explain().getDescription()).contains("; migrate or psql on h3 likely holds the lock");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.gossamer.host.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.inventory.Pods;
+import io.gossamer.proto.CallReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -27,5 +28,22 @@ class CallerNamesTest {
         host.process(601, "importer", 0, GROUP);
         host.pass(20);
         assertThat(host.callerNames(PODS).of(List.of()).byAddress()).isEqualTo(Map.of("10.0.0.6", "importer"));
+    }
+
+    @Test
+    void theChildrenOfASupervisorAreKnownOnlyByTheirUser(@TempDir Path directory) throws IOException {
+        FakeHost host = new FakeHost(directory);
+        host.write("etc/passwd", "shop:x:5000:5000::/srv:/bin/sh\n");
+        host.process(600, "ingest", 5000, "/system.slice/supervisor.service");
+        host.pass(20);
+        CallReport.Owner owner = CallReport.Owner.newBuilder().setUid(5000).build();
+        assertThat(host.callerNames(PODS).of(List.of(owner)).byOwner()).containsEntry(owner, "ingest");
+
+        host.process(601, "notifier", 5000, "/system.slice/supervisor.service");
+        host.pass(20);
+        assertThat(host.callerNames(PODS).of(List.of(owner))).satisfies(found -> {
+            assertThat(found.byOwner()).containsEntry(owner, "");
+            assertThat(found.users()).containsEntry(owner, "shop");
+        });
     }
 }

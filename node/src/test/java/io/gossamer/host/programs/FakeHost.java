@@ -67,7 +67,7 @@ final class FakeHost implements Exit.Source {
     }
 
     CallerNames callerNames(Pods pods) {
-        return new CallerNames(discovery, pods, Family::command);
+        return new CallerNames(discovery, pods, Family::command, new UserNames(root));
     }
 
     /** Lets the daemon read a process's descriptors, which are sockets with consecutive inodes. */
