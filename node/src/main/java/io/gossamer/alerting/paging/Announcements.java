@@ -14,7 +14,8 @@ import java.util.stream.Stream;
 
 /** Keeps in an alert's record which victims its messages name. One that is added after the first message calls for an update. */
 public final class Announcements {
-    private static final int TEXT_LENGTH_MAX = 120;
+    /** Of what is said about one victim. */
+    public static final int TEXT_LENGTH_MAX = 120;
 
     private Announcements() {}
 

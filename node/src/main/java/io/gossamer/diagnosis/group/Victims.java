@@ -108,7 +108,10 @@ final class Victims {
         return mentioned || lead.hasClearSince()
                 ? Optional.empty()
                 : Optional.of(new Victim(
-                        program, flood.getSummary(), flood.getPendingAt().getStateNanos(), false));
+                        program,
+                        Phrases.shorten(flood.getSummary(), Announcements.TEXT_LENGTH_MAX),
+                        flood.getPendingAt().getStateNanos(),
+                        false));
     }
 
     /** A host's shortage may hurt more than the program of the cause, unless it is about that one. The victim of an OOM kill has an alert of its own. */

@@ -222,4 +222,17 @@ class OverlappingCallsTest {
 
         assertThat(causesOf("Redis")).containsExactly("Redis on h2 answers \"READONLY\"");
     }
+
+    @Test
+    void aHandshakeThatNamesTheCertificateSaysMoreThanTheServersLog() {
+        facts.add(seen(ORDERS, Kind.TURNED_AWAY)
+                .quoting("completes no TLS handshake with orders (certificate expired)")
+                .pointingAt(TO_DB));
+        facts.add(seen(Entity.instance("h2", "PostgreSQL"), Kind.ERROR).quoting("Protocol error"));
+        facts.add(Entity.service("PostgreSQL"), Edge.Kind.MEASURED_AT, ORDERS, NOW);
+        facts.add(Entity.service("PostgreSQL"), Edge.Kind.CALLED_AT, TO_DB, NOW);
+        complain(Entity.service("PostgreSQL"), "PostgreSQL");
+
+        assertThat(causesOf("PostgreSQL")).first().asString().contains("certificate expired");
+    }
 }
