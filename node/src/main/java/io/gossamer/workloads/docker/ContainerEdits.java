@@ -1,6 +1,7 @@
 package io.gossamer.workloads.docker;
 
 import io.gossamer.inventory.Phrases;
+import io.gossamer.workloads.model.ExitText;
 import io.gossamer.workloads.model.Fields;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ final class ContainerEdits {
         newLimit(before, now, "memoryLimit")
                 .ifPresent(bytes -> edits.add("got a memory limit of " + Phrases.bytes((double) bytes)));
         newLimit(before, now, "nanoCpus")
-                .ifPresent(nanos -> edits.add("got a CPU limit of " + nanos / 1_000_000 + "m"));
+                .ifPresent(nanos -> edits.add("got a CPU limit of " + ExitText.cpuLimit(nanos / 1e9)));
         newLimit(before, now, "pidsLimit").ifPresent(count -> edits.add("got a pids limit of " + count));
         return edits;
     }

@@ -2,6 +2,7 @@ package io.gossamer.workloads.model;
 
 import io.gossamer.inventory.Phrases;
 import java.util.List;
+import java.util.Locale;
 
 /** Says how a container ended, or which limit it has hit. */
 public final class ExitText {
@@ -34,6 +35,11 @@ public final class ExitText {
                 .distinct()
                 .toList();
         return "throttled " + Phrases.percent(ratio) + " of the time by its CPU limit"
-                + (limits.size() == 1 ? " of " + Math.round(1000 * limits.get(0)) + "m" : "");
+                + (limits.size() == 1 ? " of " + cpuLimit(limits.get(0)) : "");
+    }
+
+    /** In thousandths of a core, such as "2.5m". */
+    public static String cpuLimit(double cores) {
+        return String.format(Locale.ROOT, "%.1f", 1000 * cores).replace(".0", "") + "m";
     }
 }

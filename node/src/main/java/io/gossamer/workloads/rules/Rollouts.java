@@ -8,11 +8,15 @@ import io.gossamer.workloads.model.Pod;
 import io.gossamer.workloads.model.WorkloadId;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Records new revisions and scaling as changes. For one thread. */
 final class Rollouts {
@@ -36,6 +40,9 @@ final class Rollouts {
     /** Since when the number of containers has differed from the known one. */
     private final Map<WorkloadId, Long> scalingMillis = new HashMap<>();
 
+    /** The workloads whose latest revision has served well. A pod that crash-loops shows only its last, short run. */
+    private final Set<WorkloadId> served = new HashSet<>();
+
     private boolean started;
 
     Rollouts(Consumer<Change> changes, Function<WorkloadId, String> services) {
@@ -50,6 +57,7 @@ final class Rollouts {
                 .forEach(each -> next.put(each.id(), compare(each, nowMillis)));
         known = next;
         scalingMillis.keySet().retainAll(next.keySet());
+        served.retainAll(next.keySet());
         started = true;
     }
 
@@ -72,6 +80,7 @@ final class Rollouts {
         if (before.revision().equals(now.revision())) {
             return new Known(now.revision(), before.images(), desired, before.revisedMillis());
         }
+        served.remove(now.id());
         String images = now.images().stream()
                 .filter(image -> !before.images().contains(image))
                 .collect(Collectors.joining(", "));
@@ -132,7 +141,7 @@ final class Rollouts {
                 .build());
     }
 
-    static boolean hasServed(Pod pod) {
+    private static boolean hasServed(Pod pod) {
         return pod.containers().stream()
                 .anyMatch(container -> pod.hasTurnedUnready()
                         ? !container.init() && pod.readyChangedMillis() - container.runningSinceMillis() > SERVED_MILLIS
@@ -142,17 +151,34 @@ final class Rollouts {
                                 .isPresent());
     }
 
-    /** " since revision 7" if a rollout made this pod and it did not serve well at first, and otherwise empty. */
-    String since(Pod pod) {
-        Known latest = known.get(pod.workload());
-        return latest != null
-                        && latest.revisedMillis() > 0
-                        && !hasServed(pod)
+    /** Remembers which revisions have served well. */
+    void watch(Stream<Pod> pods, long nowMillis) {
+        pods.filter(pod -> revisionOf(pod).isPresent() && (hasServed(pod) || stillServes(pod, nowMillis)))
+                .forEach(pod -> served.add(pod.workload()));
+    }
+
+    private static boolean stillServes(Pod pod, long nowMillis) {
+        return pod.serves()
+                && pod.isRunning()
+                && pod.containers().stream()
+                        .allMatch(each -> each.init() || nowMillis - each.runningSinceMillis() > SERVED_MILLIS);
+    }
+
+    /** Empty unless the latest rollout was seen, and made this pod. */
+    private Optional<Known> revisionOf(Pod pod) {
+        return Optional.ofNullable(known.get(pod.workload()))
+                .filter(latest -> latest.revisedMillis() > 0
                         && pod.createdMillis() > latest.revisedMillis() - LAG_MILLIS
-                        && pod.createdMillis() < latest.revisedMillis() + RECENT_MILLIS
-                ? pod.workload().isOnDocker()
+                        && pod.createdMillis() < latest.revisedMillis() + RECENT_MILLIS);
+    }
+
+    /** " since revision 7" if a rollout made this pod and did not serve well at first, and otherwise empty. */
+    String since(Pod pod) {
+        return revisionOf(pod)
+                .filter(latest -> !served.contains(pod.workload()))
+                .map(latest -> pod.workload().isOnDocker()
                         ? " since its deploy " + Phrases.at(latest.revisedMillis(), latest.revisedMillis())
-                        : " since revision " + latest.revision()
-                : "";
+                        : " since revision " + latest.revision())
+                .orElse("");
     }
 }

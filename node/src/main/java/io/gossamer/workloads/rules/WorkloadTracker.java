@@ -68,6 +68,8 @@ public final class WorkloadTracker implements Source {
 
     /** @param ignored patterns of NAMESPACE/NAME */
     public void assess(GossamerConfig config, List<String> ignored) {
+        rollouts.watch(
+                state.workloads.values().stream().flatMap(workload -> workload.pods.stream()), clock.wallMillis());
         WorkloadRules rules = new WorkloadRules(
                 config,
                 clock.wallMillis(),

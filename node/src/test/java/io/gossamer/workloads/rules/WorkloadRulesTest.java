@@ -80,8 +80,23 @@ class WorkloadRulesTest {
         Container unhealthy = container(0, NOW - 1000 * seconds, Optional.empty());
         Container crashed = container(1, 0, Optional.of(new Container.Run("Error", 1, 1000 * seconds, NOW)));
 
-        assertThat(Stream.of(unhealthy, crashed).map(each -> Rollouts.hasServed(pod(CART, false, "", each))))
-                .containsOnly(served);
+        Pod running = pod(CART, true, "", container(0, NOW - 1000 * seconds, Optional.empty()));
+        Pod looping = pod(CART, false, "", container(4, 0, Optional.of(new Container.Run("Error", 1, 500, NOW))));
+
+        for (Pod earlier : List.of(pod(CART, false, "", unhealthy), pod(CART, false, "", crashed), running)) {
+            Rollouts rollouts = new Rollouts(change -> {}, WorkloadId::label);
+            Stream.of("6", "7").forEach(revision -> rollouts.update(revision(revision), NOW));
+            rollouts.watch(Stream.of(earlier), NOW);
+            rollouts.watch(Stream.of(looping), NOW);
+            assertThat(rollouts.since(looping)).isEqualTo(served ? "" : " since revision 7");
+
+            rollouts.update(revision("8"), NOW);
+            assertThat(rollouts.since(looping)).isEqualTo(" since revision 8");
+        }
+    }
+
+    private static List<Controller> revision(String number) {
+        return List.of(new Controller(CART, NOW, 1, number, List.of("cart:" + number), LABELS, false, false, ""));
     }
 
     /** The first alert within two hours in which nothing changes, with its second. */
