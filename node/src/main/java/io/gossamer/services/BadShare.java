@@ -132,6 +132,31 @@ final class BadShare {
         return first + 1;
     }
 
+    /** The periods of the run that follow its latest pause, if the bad requests since then are too many to have paused by chance. */
+    int episodePeriods() {
+        int start = last + 1;
+        for (int period = start; period <= first; period++) {
+            if (bad(period, period + 1) > 0) {
+                if (period - start >= scale.periodsMin
+                        && Surprise.natsBetween(share(0, start), spans(start), 0, sampled * total(start, period))
+                                >= 2 * SymptomLimits.SUSPICION) {
+                    return start;
+                }
+                start = period + 1;
+            }
+        }
+        return runPeriods();
+    }
+
+    /** The number of periods since the oldest bad one among the newest {@code periods}, or {@code periods} if the series does not show that. */
+    int sinceFirstBad(int periods) {
+        int since = periods;
+        while (periods < bad.length && since > 0 && bad(since - 1, since) == 0) {
+            since--;
+        }
+        return since > 0 ? since : periods;
+    }
+
     /** The steps from the run's first bad request to its last. */
     int spanSteps() {
         return first < 0 ? 0 : (first - last + 1) * scale.steps;

@@ -75,7 +75,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
                             : Loss.ofService(severe.certainShare(), severe.lastingShare()),
                     ripe,
                     overLimit,
-                    unixMillis));
+                    unixMillis - stepMillis * (likely ? shown.ageSteps() : all.steps.runPeriods())));
         }
 
         if (!config.holdForSet() && (isRecovering(defect) || (!errors && isRecovering(Defect.STALLED)))) {
@@ -168,9 +168,8 @@ final class ServiceCounts implements ShareEvidence.Counts {
             Loss loss,
             boolean ripe,
             boolean overLimit,
-            long unixMillis) {
+            long beganMillis) {
         long periodMillis = bad.scale.steps * stepMillis;
-        long runMillis = bad.runPeriods() * periodMillis;
         double share = bad.share(0, periods);
         double total = bad.total(0, periods);
         long leadMillis = nodes.stream()
@@ -191,7 +190,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 subject,
                 condition + " in " + Durations.format(Duration.ofMillis(periods * periodMillis)),
                 AlertDetails.newBuilder().setCondition(condition).setJobs(jobs).build(),
-                unixMillis - runMillis - leadMillis,
+                beganMillis - leadMillis,
                 ripe,
                 overLimit,
                 share,

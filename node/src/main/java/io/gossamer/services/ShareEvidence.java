@@ -99,6 +99,13 @@ final class ShareEvidence {
         }
     }
 
+    /** For how many steps the present trouble has lasted. A run of slots may include earlier bursts, and begins up to a slot too early. */
+    int ageSteps() {
+        return run.scale == BadShare.Scale.STEPS
+                ? steps.runPeriods()
+                : steps.sinceFirstBad(slots.episodePeriods() * SymptomLimits.STEPS_PER_SLOT);
+    }
+
     /** The share that the run proves. Long trouble has a bad minute by chance now and then, so such a minute counts for less. */
     double certainShare() {
         if (run.scale == BadShare.Scale.STEPS && slots.spanSteps() > 2 * SymptomLimits.WINDOW_STEPS) {

@@ -11,6 +11,7 @@ import io.gossamer.proto.TraceSummary;
 import io.gossamer.topology.ServiceId;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +69,20 @@ class SymptomsTest {
         }
         assertThat(symptom().ripe()).isTrue();
         assertThat(symptom().onsetUnixMillis()).isCloseTo(began, within(15_000L));
+    }
+
+    @Test
+    void aBurstThatCompletesTheEvidenceOfEarlierOnesIsDatedByItself() {
+        double[] bad = {6, 0, 0, 0, 0, 0, 0, 0, 0, 5, 0, 0, 0, 0, 0, 0, 0, 0, 5};
+        double[] trickle = {1, 0, 0, 0, 2, 1, 0, 1, 2, 0, 1, 1, 0, 0, 0, 2, 1, 1, 1};
+        double[] total = new double[bad.length];
+        Arrays.fill(total, 70);
+
+        BadShare bursts = new BadShare(BadShare.Scale.SLOTS, bad, total, 1, 0.0001, 0.05);
+        BadShare steady = new BadShare(BadShare.Scale.SLOTS, trickle, total, 1, 0.0001, 0.05);
+
+        assertThat(bursts.episodePeriods()).isOne();
+        assertThat(steady.episodePeriods()).isEqualTo(trickle.length);
     }
 
     @Test
