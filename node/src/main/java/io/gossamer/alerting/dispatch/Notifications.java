@@ -94,8 +94,9 @@ final class Notifications {
                 .limit(SERVICES_NAMED_MAX)
                 .map(service -> Escape.truncate(service, 64))
                 .collect(Collectors.joining(", "));
+        boolean namedInLoss = cause.getAffectedServicesCount() == 1 && named.equals(cause.getLossSubject());
         return summary.replaceFirst("\\.$", "")
-                + (named.isEmpty() || alert.getDetails().getNamesAffected() ? "" : "; affects " + named)
+                + (named.isEmpty() || namedInLoss || alert.getDetails().getNamesAffected() ? "" : "; affects " + named)
                 + (cause.getAffectedServicesCount() > SERVICES_NAMED_MAX
                                 && !alert.getDetails().getNamesAffected()
                         ? " and others"

@@ -115,14 +115,16 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
         boolean stillUnclear = before.getKind().equals("unknown")
                 && diagnosis.getKind().equals("unknown")
                 && before.getSymptom().equals(diagnosis.getSymptom());
-        // Calls that hang fail sooner or later, which is no news.
-        boolean timesOut = before.getLoss().endsWith(CausePlan.NO_ANSWER)
+        // Calls that hang fail sooner or later. That is no news, and nor are the failures with which the incident
+        // began.
+        boolean failsAsExpected = (before.getLoss().endsWith(CausePlan.NO_ANSWER)
+                        || alert.getLabelsOrDefault("symptom", "").equals("errors"))
                 && before.getIdentity().equals(diagnosis.getIdentity())
                 && before.getMechanism().equals(diagnosis.getMechanism())
                 && before.getSubject().equals(diagnosis.getSubject());
         if (changed
                 && !stillUnclear
-                && !timesOut
+                && !failsAsExpected
                 && (alert.getRule().equals(CausePlan.RULE)
                         ? alert.hasCause()
                         : !diagnosis.getHeadline().isEmpty())

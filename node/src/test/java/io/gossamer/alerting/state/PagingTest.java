@@ -306,11 +306,31 @@ class PagingTest {
 
     @Test
     void onlyAChangedDiagnosisIsSentAgain() {
-        AlertRecord.Builder cause = AlertRecord.newBuilder().setId("c").setRule(CausePlan.RULE);
+        assertThat(resent(
+                        "db latency",
+                        "db latency",
+                        "db errors",
+                        "db latency",
+                        "stock latency",
+                        "stock hang",
+                        "stock errors"))
+                .containsExactly(false, false, true, false, true, false, false);
+    }
+
+    @Test
+    void theFailuresWithWhichAnIncidentBeganAreNoNewsLater() {
+        assertThat(resent("db errors", "db latency", "db errors", "stock errors"))
+                .containsExactly(false, false, false, true);
+    }
+
+    private List<Boolean> resent(String... diagnoses) {
+        AlertRecord.Builder cause = AlertRecord.newBuilder()
+                .setId("c")
+                .setRule(CausePlan.RULE)
+                .putLabels("symptom", diagnoses[0].split(" ")[1]);
         cause.addNotificationsBuilder().setState(NotificationState.NOTIFICATION_SENT);
         List<Boolean> resent = new ArrayList<>();
-        for (String diagnosis : List.of(
-                "db latency", "db latency", "db errors", "db latency", "stock latency", "stock hang", "stock errors")) {
+        for (String diagnosis : diagnoses) {
             CauseSuspect suspect = CauseSuspect.newBuilder()
                     .setSubject(diagnosis.substring(0, diagnosis.indexOf(' ')))
                     .setSymptom(diagnosis.endsWith("errors") ? "errors" : "latency")
@@ -322,7 +342,7 @@ class PagingTest {
             new IncidentRecords(plan, state.view(), now).diagnose(cause.setDescribedAt(now));
             resent.add(cause.getGrownAt().equals(now));
         }
-        assertThat(resent).containsExactly(false, false, true, false, true, false, false);
+        return resent;
     }
 
     @Test
