@@ -46,7 +46,8 @@ final class Alerts {
                                             .orElse(alert.getPendingAt().getWallUnixMillis()),
                             gone,
                             alert.getDetails().getJobs() && symptom.isPresent() && !gone,
-                            symptom.filter(Symptom::entry).isPresent(),
+                            symptom.map(Symptom::entry)
+                                    .orElse(!alert.getDetails().getLostCalls().isEmpty()),
                             !alert.getDetails().getLostCalls().isEmpty()
                                     ? alert.getDetails().getLostCalls()
                                     : (symptom.filter(each -> each.share() < 1).isPresent() ? "few" : "no")

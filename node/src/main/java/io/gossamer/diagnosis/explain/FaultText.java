@@ -132,12 +132,18 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                                 .map(last -> " after saying " + quote(last))
                                 .orElse("");
             case BLOCKED ->
-                subject + " is blocked: it listens, but connections from " + name(proof.entity())
-                        + (proof.is(Kind.REFUSED) ? " are refused" : " get no reply");
+                // The summary has no room for both this detail and a workload's change.
+                subject + " is blocked"
+                        + (WorkloadName.hasNamespace(fault.culprit().name())
+                                        && scene.trigger(fault.culprit()).isPresent()
+                                ? ""
+                                : ": it listens, but connections from " + name(proof.entity())
+                                        + (proof.is(Kind.REFUSED) ? " are refused" : " get no reply"));
             case MISDIRECTED ->
                 proof.is(Kind.MOVED)
                         ? subject + " still calls " + pointedAt().label() + ", a stale address: " + sentence(proof)
-                        : subject + " calls " + pointedAt().label() + ", where nothing answers";
+                        : subject + " calls " + pointedAt().label() + ", where nothing answers"
+                                + listenerAt(pointedAt());
             case BAD_LINK ->
                 "the link " + subject + " holds up calls to " + fault.culprit().label() + ": " + proof.quotation();
             case HOG ->
@@ -187,6 +193,33 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                         : subject + " fails with " + quote(proof);
             case CRASHED, HALTED, UNREADY, FROZEN, CLOSED, RESTARTED, BUSY -> sentence(proof, subject);
         };
+    }
+
+    private String listenerAt(Entity endpoint) {
+        return containerListeningAt(endpoint)
+                .flatMap(container -> scene.topology.listenedOn(container).stream()
+                        .filter(own -> own.port() > 0 && own.name().equals(endpoint.name()))
+                        .min(Comparator.comparingInt(own -> Math.abs(own.port() - endpoint.port())))
+                        .filter(own -> own.port() != endpoint.port())
+                        .map(own -> ": " + container.name() + " listens on port " + own.port() + " of that address"))
+                .orElse("");
+    }
+
+    /** The only program that listens on an endpoint's address, if that is a container which has not moved. */
+    private Optional<Entity> containerListeningAt(Entity endpoint) {
+        List<Entity> servers = scene.topology.servers().stream()
+                .filter(server -> scene.topology.listenedOn(server).stream()
+                        .anyMatch(own -> own.name().equals(endpoint.name())))
+                .filter(server -> scene.all(server, Kind.CLOSED)
+                        .flatMap(closed -> closed.pointsAt().stream())
+                        .noneMatch(former -> former.name().equals(endpoint.name())))
+                .toList();
+        return servers.stream()
+                .filter(server -> servers.size() == 1
+                        && scene.topology.isContainer(server)
+                        && !scene.has(server, Kind.STOPPED)
+                        && !scene.has(server, Kind.LOOPBACK))
+                .findFirst();
     }
 
     /** The culprit is the name, its name server, the program that looks it up, or the workload that has it. */
@@ -264,17 +297,29 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                 scene.trigger(culprit).stream()
                         .filter(change -> !fault.is(Mechanism.BLOCKED) || WorkloadName.hasNamespace(culprit.name())));
         Stream<Clause> starts = scene.all(culprit, Kind.STARTED)
-                .filter(start -> fault.is(Mechanism.ERROR) && scene.isTrigger(start))
+                .filter(start -> scene.isTrigger(start)
+                        && (fault.is(Mechanism.ERROR) || (fault.is(Mechanism.MISDIRECTED) && start.value() > 1)))
                 .map(start -> new Clause(
                         start,
-                        start.quotation().isEmpty() ? "it had just restarted" : "its workers had just been replaced"));
+                        !start.quotation().isEmpty()
+                                ? "its workers had just been replaced"
+                                : (fault.is(Mechanism.ERROR) ? "it" : culprit.name()) + " had just restarted"));
         Stream<Clause> earlier = scene.lastChange(culprit).stream()
-                .filter(change -> scene.isRecent(change)
+                .filter(change -> mayHaveActedLate(change)
                         && !fault.mechanism().isHard()
                         && !fault.is(Mechanism.BAD_LINK, Mechanism.RESTARTED)
                         && !fault.mechanism().isWaiting())
                 .map(this::stating);
         return Stream.of(changes.map(FaultText::itself), starts, earlier).flatMap(clauses -> clauses);
+    }
+
+    /** A leak takes time to reach a limit. For any other fault with a reason of its own, an older change is only evidence. */
+    private boolean mayHaveActedLate(Observation change) {
+        return scene.isRecent(change)
+                && (fault.is(Mechanism.LIMIT, Mechanism.CHANGED, Mechanism.FAILING)
+                        || scene.isNamedBy(fault.culprit(), change)
+                        || scene.inquiry.onsetMillis() - change.onsetMillis()
+                                <= CauseThresholds.RECENT_RELEASE_NANOS / 1_000_000);
     }
 
     /** Such as "shop 2.1 was deployed, 12m before the trouble". */
@@ -448,10 +493,16 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
     String name(Entity entity) {
         List<Entity> resolved = scene.topology.resolve(entity);
         return OutsideNames.label(
-                resolved.size() == 1 && !(entity.is(Entity.Kind.ENDPOINT) && entity.equals(fault.culprit()))
-                        ? resolved.get(0)
-                        : entity,
+                resolved.size() == 1 && !keepsAddress(entity, resolved.get(0)) ? resolved.get(0) : entity,
                 scene.topology);
+    }
+
+    /** A closed port of a container is not that port of its host. */
+    private boolean keepsAddress(Entity entity, Entity resolved) {
+        return entity.is(Entity.Kind.ENDPOINT)
+                && (entity.equals(fault.culprit())
+                        || (resolved.is(Entity.Kind.ENDPOINT)
+                                && containerListeningAt(entity).isPresent()));
     }
 
     private static String connections(Observation seen) {

@@ -57,7 +57,10 @@ final class IncidentText {
         ServiceId service = SymptomAlerts.service(worst);
         CauseSuspect.Builder suspect =
                 likely.map(cause -> cause.suspect().toBuilder()).orElseGet(CauseSuspect::newBuilder);
-        likely.ifPresent(cause -> suspect.addEvidence(
+        boolean absent = worst.getRule().equals(ServiceRule.ABSENT.ruleName);
+        // A guess at the absent service itself would only repeat the symptom.
+        Optional<Cause> other = likely.filter(cause -> !absent || !guess(cause).equals(worst.getSubject()));
+        other.ifPresent(cause -> suspect.addEvidence(
                 0,
                 CauseSuspect.Evidence.newBuilder()
                         .setSignal("guess")
@@ -70,13 +73,9 @@ final class IncidentText {
                 .sorted()
                 .limit(AFFECTED_MAX)
                 .toList();
-        boolean absent = worst.getRule().equals(ServiceRule.ABSENT.ruleName);
         String condition = worst.getDetails().getCondition();
         String known = condition.isEmpty() ? worst.getSummary() : condition;
-        String guess = likely.map(IncidentText::guess)
-                .filter(subject -> !absent || !subject.equals(worst.getSubject()))
-                .map(subject -> "; most likely " + subject)
-                .orElse("");
+        String guess = other.map(cause -> "; most likely " + guess(cause)).orElse("");
         if (absent && worst.getDetails().getJobs()) {
             suspect.setLoss(known);
         }

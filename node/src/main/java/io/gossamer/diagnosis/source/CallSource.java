@@ -8,6 +8,7 @@ import io.gossamer.services.calls.CallJudge;
 import io.gossamer.services.calls.CallLimits;
 import io.gossamer.services.calls.FailureText;
 import io.gossamer.services.calls.JudgedCalls;
+import io.gossamer.topology.CallTotals;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
@@ -58,7 +59,7 @@ public final class CallSource implements Source {
     private final Set<Use> outsideNames = Collections.newSetFromMap(new LinkedHashMap<>(16, 0.75f, true));
     private final Map<Trouble, Run> runs = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** The endpoints whose waits the latest window could tell. */
+    /** The endpoints and the programs whose waits the latest window could tell. */
     private Set<Entity> measured = Set.of();
 
     private List<Observation> transactions = List.of();
@@ -90,7 +91,11 @@ public final class CallSource implements Source {
                 }
                 boolean known =
                         calls.delays().usualMillis() > 0 || calls.habit().polls();
-                (known && calls.watchedShare() == 1 ? timed : untimed).add(call.callee());
+                Collections.addAll(
+                        known && calls.watchedShare() == 1 ? timed : untimed,
+                        call.callee(),
+                        Entity.instance(
+                                row.getCallee().getNode(), row.getCallee().getProgram()));
             }
             addFailures(calls, nowMillis);
             addDelays(calls, nowMillis);
@@ -175,7 +180,10 @@ public final class CallSource implements Source {
                         .mapToInt(row -> row.getCounts().getPolling())
                         .sum()
                 : 0;
-        if (delays.slower() <= polls || gaveUp || delays.slower() < SLOWER_SHARE_MIN * delays.timed()) {
+        if (delays.slower() <= polls
+                || gaveUp
+                || delays.slower() < SLOWER_SHARE_MIN * delays.timed()
+                || areErrors(calls)) {
             return;
         }
         String caller = CallJudge.nameOf(calls.caller());
@@ -191,6 +199,17 @@ public final class CallSource implements Source {
                 delays.unacknowledged() ? "" : text,
                 delays.slower(),
                 nowMillis);
+    }
+
+    /** An error may take longer than a success, as when a password is checked. Unless it keeps its caller waiting, its time explains nothing. */
+    private static boolean areErrors(JudgedCalls calls) {
+        long failed = calls.rows().stream()
+                .mapToLong(row -> CallTotals.failed(row.getCounts()))
+                .sum();
+        return calls.delays().waiting() == 0
+                && calls.delays().millis() < CallLimits.WAIT_MILLIS_MIN
+                && (2 * failed >= calls.delays().slower() || calls.succeeded() == 0)
+                && (failed >= calls.succeeded() || calls.failures().commonest().isPresent());
     }
 
     private void addStop(JudgedCalls calls, JudgedCalls.Stop stop, long nowMillis) {
@@ -287,9 +306,11 @@ public final class CallSource implements Source {
 
     /** Whether it is the sockets' guess that a call waits, where that is measured. */
     public synchronized boolean supersedes(Observation seen, long nowMillis) {
-        return seen.is(Kind.WAITS, Kind.KEEPS_OPEN)
-                && seen.quotation().isEmpty()
+        Optional<Entity> awaited = seen.is(Kind.OWES)
+                ? Optional.of(seen.entity())
+                : seen.pointsAt().filter(callee -> seen.is(Kind.WAITS, Kind.KEEPS_OPEN));
+        return seen.quotation().isEmpty()
                 && nowMillis - latestMillis < STALE_MILLIS
-                && seen.pointsAt().filter(measured::contains).isPresent();
+                && awaited.filter(measured::contains).isPresent();
     }
 }

@@ -20,19 +20,21 @@ final class LogNotices implements Source {
     private static final int RELOADS_MAX = 8;
     private static final int LINE_LENGTH_MAX = 250;
 
-    /** How Gunicorn, nginx, PHP-FPM, Apache, PostgreSQL, Puma, uWSGI and Unicorn begin to say so. */
-    private static final List<String> RELOADS = List.of(
-            "Handling signal: hup",
-            "signal 1 (SIGHUP) received",
-            "Reloading in progress",
-            "SIGUSR1 received.  Doing graceful restart",
-            "received SIGHUP, reloading",
-            "Starting phased worker restart",
-            "gracefully killing workers",
-            "reloading config_file");
+    /** So many reloads in this time are a routine, and no change. */
+    private static final long ROUTINE_MILLIS = Duration.ofMinutes(10).toMillis();
 
-    /** What may come before those words: punctuation, a process id or Apache's message code. A path may not. */
-    private static final Pattern PREFIX = Pattern.compile("[\\[\\]\\d .*-]*|AH\\d+: ");
+    /** Each reload's line has one of these. Most lines have none, and need no pattern. */
+    private static final List<String> HINTS =
+            List.of("eload", "HUP", "signal: hup", "graceful", "phased worker", "e-reading", "ereading");
+
+    /** How servers begin to say so. Only punctuation, a number or Apache's message code may come first, so that no path does. */
+    private static final Pattern RELOAD = Pattern.compile(
+            "(?i)(?:[\\[\\]\\d .*:-]*+|AH\\d+: )(?:"
+                    + "re-?(?:load|read)ing (?:the |all )?(?:config|settings|in progress)"
+                    + "|config\\w* (?:file )?(?:was |has been |successfully )?reloaded"
+                    + "|(?:received|caught|got) (?:signal )?SIGHUP"
+                    + "|SIGHUP received|signal 1 \\(SIGHUP\\) received|Handling signal: hup"
+                    + "|SIGUSR1 received\\.  Doing graceful restart|Starting phased worker restart|gracefully killing workers)");
 
     private final String node;
     private final UnaryOperator<String> withoutHeader;
@@ -63,12 +65,9 @@ final class LogNotices implements Source {
     }
 
     private boolean isReload(String line) {
-        for (String words : RELOADS) {
-            if (line.contains(words)) {
-                String message = withoutHeader.apply(line);
-                return message.contains(words)
-                        && PREFIX.matcher(message.substring(0, message.indexOf(words)))
-                                .matches();
+        for (String hint : HINTS) {
+            if (line.contains(hint)) {
+                return RELOAD.matcher(withoutHeader.apply(line)).lookingAt();
             }
         }
         return false;
@@ -79,8 +78,10 @@ final class LogNotices implements Source {
         programs.forEach((name, reloads) -> {
             Entity instance = Entity.instance(node, name);
             facts.add(Observation.of(instance, Observation.Kind.LOGS, 0, inquiry.nowMillis()));
+            boolean routine = reloads.size() == RELOADS_MAX && reloads.getFirst() - reloads.getLast() < ROUTINE_MILLIS;
             reloads.stream()
-                    .filter(at -> inquiry.nowMillis() - at < Duration.ofDays(1).toMillis())
+                    .filter(at -> !routine
+                            && inquiry.nowMillis() - at < Duration.ofDays(1).toMillis())
                     .forEach(at -> facts.add(Observation.of(instance, Observation.Kind.CHANGED, at, at)
                             .quoting(name + " was reloaded")));
         });

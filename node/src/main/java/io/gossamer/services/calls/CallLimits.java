@@ -40,7 +40,8 @@ public final class CallLimits {
     /** With a single call that waits, successes have to be lost for this long to make a hang. */
     static final long LONE_WAIT_MILLIS = 20_000;
 
-    static final long WAIT_MILLIS_MIN = 1_000;
+    /** A shorter call keeps nobody waiting. */
+    public static final long WAIT_MILLIS_MIN = 1_000;
 
     /** Calls have stopped when this share of them is missing. */
     public static final double STOPPED_SHARE = 0.75;

@@ -52,6 +52,7 @@ class CauseRulesTest {
             fails-together      | errors  | PostgreSQL on h2 error high
             depends-on          | errors  | PostgreSQL on h2 error high
             changed             | errors  | puma on h1 changed high
+            stops-calling       | absence | PostgreSQL on h2 restarted high
             platform-state      | errors  | shop/api on h3 unready high
             bad-link            | latency | h1 ↔ h2 bad_link high
             more-requests       | latency | load on shop load high
@@ -103,6 +104,7 @@ class CauseRulesTest {
             case "fails-together" -> List.of(says(APP, "query failed"), says(DB, "no such column"));
             case "depends-on" -> List.of(says(DB, "no such column"));
             case "changed" -> List.of(deploy);
+            case "stops-calling" -> List.of(seen(APP, Kind.CALLS_STOPPED).pointingAt(TO_DB), seen(DB, Kind.STARTED));
             case "platform-state" -> List.of(seen(API, Kind.UNREADY).quoting("shop/api fails its check"));
             case "bad-link" ->
                 List.of(waits, seen(Entity.link("h1", "h2"), Kind.DEGRADED).quoting("9% loss"));

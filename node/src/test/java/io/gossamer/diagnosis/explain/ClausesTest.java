@@ -87,6 +87,22 @@ class ClausesTest {
     }
 
     @Test
+    void aWrongPortOfAContainerIsComparedWithItsRightOne() {
+        serve(POD);
+        facts.add(Entity.endpoint("h1", "172.19.0.3", 0), Edge.Kind.RESOLVES_TO, Entity.host("h1"), NOW);
+        facts.add(REDIS_POD, Edge.Kind.LISTENS_ON, Entity.endpoint("h1", "172.19.0.3", 6379), NOW);
+
+        CauseSuspect cause = explain(
+                seen(POD, Kind.REFUSED, "").pointingAt(Entity.endpoint("h1", "172.19.0.3", 6380)),
+                seen(POD, Kind.STARTED, ""));
+
+        assertThat(cause.getDescription())
+                .isEqualTo("shop/app on h1 calls 172.19.0.3:6380, where nothing answers:"
+                        + " shop/redis listens on port 6379 of that address; shop/app had just restarted");
+        assertThat(cause.getEvidence(0).getText()).endsWith("to 172.19.0.3:6380 refused.");
+    }
+
+    @Test
     void aCallersReasonIsQuotedWhateverItsLevel() {
         serve(APP);
 
@@ -166,6 +182,21 @@ class ClausesTest {
                         .getDescription())
                 .isEqualTo("puma on h1 and h3 says \"" + error
                         + "\"; /etc/prices/rates.yml changed on h1, 3m before the trouble");
+    }
+
+    @Test
+    void anOlderChangeIsOnlyEvidenceUnlessItCouldHaveLedToALimit() {
+        serve(APP);
+        change("h1", "puma", ONSET - 12 * MINUTE, "puma was reloaded");
+
+        CauseSuspect failing = explain(seen(APP, Kind.ERROR, "KeyError"));
+
+        assertThat(failing.getDescription()).isEqualTo("puma on h1 says \"KeyError\"");
+        assertThat(failing.getEvidenceList())
+                .map(CauseSuspect.Evidence::getText)
+                .anyMatch(text -> text.endsWith("was reloaded, 12m before the trouble."));
+        assertThat(explain(seen(APP, Kind.LIMIT, "Too many open files")).getDescription())
+                .endsWith("; puma was reloaded, 12m before the trouble");
     }
 
     @Test

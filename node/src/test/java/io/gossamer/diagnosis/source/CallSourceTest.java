@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.source;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.proto.CallCounts;
+import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;
 import io.gossamer.services.calls.JudgedCalls;
@@ -13,6 +14,7 @@ import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CallSourceTest {
@@ -23,26 +25,31 @@ class CallSourceTest {
                     .setUser("shop"))
             .setCallee(CallParty.newBuilder()
                     .setName("broker")
+                    .setNode("h1")
+                    .setProgram("broker")
                     .setAddress("10.0.0.2")
                     .setPort(1883))
             .setCounts(CallCounts.newBuilder().setOpen(1).setPolling(1))
             .build();
 
-    private static Facts after(int slower, Optional<JudgedCalls.Stop> stop) {
-        CallSource source = new CallSource("h1");
+    private final CallSource source = new CallSource("h1");
+
+    private Facts after(int slower, Optional<JudgedCalls.Stop> stop) {
+        return after(new JudgedCalls(
+                ROW.getCaller(),
+                ROW.getCallee(),
+                List.of(ROW),
+                1,
+                new JudgedCalls.Habit(true, "", 4, 4, true, 100_000),
+                8,
+                new JudgedCalls.Failures(0, Optional.empty(), "", 0),
+                new JudgedCalls.Delays(8, 0, slower, 0, 0, false, 5_000, 1),
+                stop));
+    }
+
+    private Facts after(JudgedCalls window) {
         for (long millis = 100_000; millis <= 110_000; millis += 2_000) {
-            source.add(
-                    List.of(new JudgedCalls(
-                            ROW.getCaller(),
-                            ROW.getCallee(),
-                            List.of(ROW),
-                            1,
-                            new JudgedCalls.Habit(true, "", 4, 4, true, 100_000),
-                            8,
-                            new JudgedCalls.Failures(0, Optional.empty(), "", 0),
-                            new JudgedCalls.Delays(8, 0, slower, 0, 0, false, 5_000, 1),
-                            stop)),
-                    millis);
+            source.add(List.of(window), millis);
         }
         Facts facts = new Facts();
         source.observe(new Inquiry(100_000, 110_000), facts);
@@ -56,10 +63,49 @@ class CallSourceTest {
     }
 
     @Test
+    void aMeasuredServerIsNotGuessedToOweReplies() {
+        after(0, Optional.empty());
+
+        assertThat(Stream.of("broker", "other")
+                        .filter(program -> source.supersedes(
+                                Observation.of(Entity.instance("h1", program), Observation.Kind.OWES, 0, 110_000),
+                                110_000)))
+                .containsExactly("broker");
+    }
+
+    @Test
     void callsThatStopWithACrashLeadToThatProgram() {
         Facts facts = after(0, Optional.of(new JudgedCalls.Stop(10_000, "", false, Optional.of("notifier"))));
 
         assertThat(new Topology(facts).starts(Entity.service("user shop on h1")))
                 .contains(Entity.instance("h1", "notifier"));
+    }
+
+    @Test
+    void errorsThatTakeAMomentLongerAreNoWait() {
+        assertThat(afterErrorsOf(100).observations())
+                .anyMatch(seen -> seen.is(Observation.Kind.REJECTED, Observation.Kind.BAD_STATUS))
+                .noneMatch(seen -> seen.is(Observation.Kind.WAITS));
+        assertThat(afterErrorsOf(5_000).observations()).anyMatch(seen -> seen.is(Observation.Kind.WAITS));
+    }
+
+    private Facts afterErrorsOf(double callMillis) {
+        CallFailures errors = CallFailures.newBuilder()
+                .setKind(CallFailures.Kind.REJECTED)
+                .setCode("401")
+                .setCount(4)
+                .build();
+        return after(new JudgedCalls(
+                ROW.getCaller(),
+                ROW.getCallee(),
+                List.of(ROW.toBuilder()
+                        .setCounts(CallCounts.newBuilder().addFailures(errors))
+                        .build()),
+                1,
+                new JudgedCalls.Habit(true, "http", 2, 0, false, 100_000),
+                0,
+                new JudgedCalls.Failures(4, Optional.of(errors), "", 0),
+                new JudgedCalls.Delays(4, 0, 4, 0, 0, false, callMillis, 1),
+                Optional.empty()));
     }
 }

@@ -17,6 +17,7 @@ public final class CauseRules {
             new FailsTogether(),
             new DependsOn(),
             new Changed(),
+            new StopsCalling(),
             new PlatformState(),
             new BadLink(),
             new MoreRequests(),

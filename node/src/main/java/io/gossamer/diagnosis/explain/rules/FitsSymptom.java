@@ -21,8 +21,9 @@ final class FitsSymptom implements Doubt {
                     || (scene.has(complaint.entity(), Kind.FAILING)
                             && scene.isSampled(fault.culprit())
                             && scene.inquiry.nowMillis() - fault.proof().onsetMillis() > CauseThresholds.QUIET_MILLIS);
-            boolean silenced =
-                    complaint.kind().equals("absence") && fault.path().size() == 1;
+            boolean silenced = complaint.kind().equals("absence")
+                    && (fault.path().size() == 1
+                            || fault.trail().stream().anyMatch(each -> each.is(Kind.CALLS_STOPPED)));
             return silenced || (complaint.kind().equals("errors") && lasting)
                     ? Optional.empty()
                     : Optional.of("a change alone explains only requests that keep failing");

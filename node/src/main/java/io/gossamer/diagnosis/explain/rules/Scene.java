@@ -217,7 +217,8 @@ public final class Scene {
                         .thenComparingLong(Observation::onsetMillis));
     }
 
-    private boolean isNamedBy(Entity author, Observation change) {
+    /** Whether the change is of a file that the messages of an entity name. */
+    public boolean isNamedBy(Entity author, Observation change) {
         return change.pointsAt().stream().anyMatch(file -> site.about(author)
                 .anyMatch(said -> said.isMessage() && said.quotation().contains(file.name())));
     }
