@@ -38,25 +38,25 @@
     <axe.version>4.10.2</axe.version>
     <awaitility.version>4.4.0</awaitility.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <fabric8.version>7.9.0</fabric8.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jna.version>5.19.1</jna.version>
     <!-- Newer ones print a paragraph of their own into the log of every run. -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.5</junit.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <mcp.version>2.2.0</mcp.version>
-    <micrometer.version>1.18.0</micrometer.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <netty.version>4.2.22.Final</netty.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <nullaway.version>0.13.8</nullaway.version>
     <japicmp.version>0.27.0</japicmp.version>
     <picocli.version>4.7.7</picocli.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <selenium.version>4.35.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -181,7 +181,7 @@
       <dependency>
         <groupId>io.opentelemetry</groupId>
         <artifactId>opentelemetry-bom</artifactId>
-        <version>1.66.0</version>
+        <version>1.69.1</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -269,7 +269,7 @@
       <dependency>
         <groupId>com.nimbusds</groupId>
         <artifactId>oauth2-oidc-sdk</artifactId>
-        <version>11.39</version>
+        <version>11.39.1</version>
         <!-- Annotations, and the bytecode generator that maps JSON to beans, which Nimbus does not do. -->
         <exclusions>
           <exclusion>
@@ -285,7 +285,7 @@
       <dependency>
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
-        <version>1.8</version>
+        <version>1.9</version>
       </dependency>
       <dependency>
         <groupId>com.icegreen</groupId>

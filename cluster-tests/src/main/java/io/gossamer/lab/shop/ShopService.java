@@ -37,11 +37,6 @@ final class ShopService implements AutoCloseable {
     private static final Duration EXPORT_DELAY = Duration.ofSeconds(2);
     private static final TextMapGetter<HttpExchange> HEADERS = new TextMapGetter<>() {
         @Override
-        public Iterable<String> keys(HttpExchange exchange) {
-            return exchange.getRequestHeaders().keySet();
-        }
-
-        @Override
         public @Nullable String get(@Nullable HttpExchange exchange, String key) {
             return exchange == null ? null : exchange.getRequestHeaders().getFirst(key);
         }

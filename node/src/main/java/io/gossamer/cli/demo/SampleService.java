@@ -54,11 +54,6 @@ public final class SampleService implements AutoCloseable {
     private static final int TIMEOUT_MILLIS = 20_000;
     private static final TextMapGetter<HttpExchange> HEADERS = new TextMapGetter<>() {
         @Override
-        public Iterable<String> keys(HttpExchange exchange) {
-            return exchange.getRequestHeaders().keySet();
-        }
-
-        @Override
         public @Nullable String get(@Nullable HttpExchange exchange, String key) {
             return exchange == null ? null : exchange.getRequestHeaders().getFirst(key);
         }

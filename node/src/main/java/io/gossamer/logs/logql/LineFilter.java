@@ -8,6 +8,7 @@ import io.gossamer.storage.trace.internal.Needle;
 import io.gossamer.text.Regexes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** A line filter, such as {@code |= "a" or "b"}. */
@@ -73,14 +74,14 @@ record LineFilter(List<Test> alternatives, boolean negated) implements Stage {
         if (!pair.matches()) {
             return List.of(plain);
         }
-        String value = pair.group(2);
-        boolean whole = !pair.group(3).isEmpty();
+        String value = Objects.requireNonNull(pair.group(2));
+        boolean whole = !"".equals(pair.group(3));
         return List.of(
                 plain,
                 new Test(
                         found -> whole ? found.equals(value) : found.startsWith(value),
                         needles(List.of(value)),
-                        LogText.labelName(pair.group(1))));
+                        LogText.labelName(Objects.requireNonNull(pair.group(1)))));
     }
 
     private static boolean matchesField(Test test, LogLine line) {
