@@ -20,6 +20,7 @@ final class StoppedCalls {
     private static final double OTHERS_FACTOR_MAX = 10;
 
     private static final double STEADY_SHARE = 0.75;
+    private static final double STARVED_SHARE = 0.5;
 
     private StoppedCalls() {}
 
@@ -37,7 +38,9 @@ final class StoppedCalls {
                         .map(text -> "and " + text)
                         .or(() -> isStillFed(pair, stopped, all, before)
                                 ? Optional.of("whose other clients go on")
-                                : Optional.empty());
+                                : starvedBy(pair, stopped, all, before)
+                                        .map(queue ->
+                                                "and gets less work from " + queue + ", whose other clients go on"));
         if (reason.isEmpty() || stopped.getStoppedMillis() < CallLimits.RESTART_MILLIS / 2) {
             return before ? new Assessment.Recovering() : new Assessment.Healthy(0);
         }
@@ -81,25 +84,47 @@ final class StoppedCalls {
                 List.of());
     }
 
-    /** Had its work ended, some other client would now call less. Had another consumer taken over, that would call more. */
-    private static boolean isStillFed(CallPair pair, Calls stopped, List<CallPair> all, boolean before) {
-        if (!stopped.getPolls() || stopped.getAwaitsWork() || stopped.getToOutside()) {
-            return false;
+    /** The polls of a consumer that time out look like successes, so only the calls that its work causes may stop. */
+    private static Optional<String> starvedBy(CallPair pair, Calls stopped, List<CallPair> all, boolean before) {
+        // A replica that still gets work shows that the queue hands it out.
+        if (pair.any(calls -> calls.getRecentPerSecond() > STARVED_SHARE * calls.getUsualPerSecond())) {
+            return Optional.empty();
         }
+        return all.stream()
+                .filter(queue -> queue.caller().equals(pair.caller())
+                        && !queue.equals(pair)
+                        && queue.any(
+                                calls -> calls.getPolls() && calls.getProtocol().isEmpty() && !calls.getToOutside())
+                        && queue.usualPerSecond() >= CallLimits.STEADY_PER_SECOND
+                        && queue.lostShare() >= (before ? 1 - STEADY_SHARE : STARVED_SHARE)
+                        && othersGoOn(queue, stopped, all, before))
+                .map(CallPair::callee)
+                .findFirst();
+    }
+
+    private static boolean isStillFed(CallPair pair, Calls stopped, List<CallPair> all, boolean before) {
+        return stopped.getPolls()
+                && !stopped.getAwaitsWork()
+                && !stopped.getToOutside()
+                && othersGoOn(pair, stopped, all, before);
+    }
+
+    /** Had its work ended, some producer would now call less. Had another consumer taken over, that would call more. */
+    private static boolean othersGoOn(CallPair pair, Calls stopped, List<CallPair> all, boolean before) {
         List<CallPair> others = all.stream()
                 .filter(other -> other.callee().equals(pair.callee()) && !other.equals(pair))
                 .toList();
         double missing = pair.usualPerSecond() - pair.recentPerSecond();
-        double producing = others.stream()
-                .filter(other -> !other.any(Calls::getPolls))
-                .mapToDouble(CallPair::recentPerSecond)
-                .sum();
+        List<CallPair> producers =
+                others.stream().filter(other -> !other.any(Calls::getPolls)).toList();
+        double producing =
+                producers.stream().mapToDouble(CallPair::recentPerSecond).sum();
         return others.stream().noneMatch(other -> gained(other, stopped) >= missing / 2)
                 && (before
                         || (stopped.getStoppedMillis() < COMPARABLE_MILLIS
                                 && producing >= missing / OTHERS_FACTOR_MAX
                                 && producing <= missing * OTHERS_FACTOR_MAX
-                                && others.stream().noneMatch(other -> hasFallen(other, missing))));
+                                && producers.stream().noneMatch(other -> hasFallen(other, missing))));
     }
 
     /** The calls a second that another client has made more since the stop. */

@@ -19,6 +19,8 @@ public record Edge(Entity from, Kind kind, Entity to, long lastMillis) {
         MEASURED_AT,
         /** From a service to the endpoint at which those calls are in trouble. */
         CALLED_AT,
+        /** From an endpoint to the instance that answered the calls to it, as a pod does at a node port. */
+        ANSWERED_BY,
         /** From an address or a name, as an endpoint without a port, to a host or a container. Also from a dependency to its endpoint or product. */
         RESOLVES_TO
     }

@@ -239,6 +239,7 @@ public final class Topology {
                                 .toList();
                     case ENDPOINT ->
                         listener(entity)
+                                .or(() -> answerer(entity))
                                 .or(() -> namesake(entity))
                                 .or(() -> onlyWebServer(entity))
                                 .map(List::of)
@@ -254,6 +255,13 @@ public final class Topology {
                     case HOST, LINK, TARGET -> List.of();
                 };
         return found.isEmpty() ? List.of(entity) : found;
+    }
+
+    /** Nothing listens at a port that the kernel forwards, but the measured calls show where it last led. */
+    private Optional<Entity> answerer(Entity endpoint) {
+        return outgoing.getOrDefault(Edge.Kind.ANSWERED_BY, Map.of()).getOrDefault(endpoint, List.of()).stream()
+                .max(Comparator.comparingLong(Edge::lastMillis))
+                .map(Edge::to);
     }
 
     /** A name that no host has may be that of the only program which listens on the port, or of its service. */

@@ -395,6 +395,64 @@ class CallSymptomsTest {
     }
 
     @Test
+    void theWaitsOfASubscriberInsideTlsAreNoLatency() throws Exception {
+        isQuiet(watch(1), 200, watch(5_000));
+        raises(
+                system -> system.pair("proxy", "api").protocol("tls").open(1, 0).calls(3, 1),
+                system -> system.pair("proxy", "api").protocol("tls").open(1, 0).calls(3, 5_000),
+                60,
+                true,
+                ".* calls from proxy to api are slow.*");
+    }
+
+    private static Consumer<CalledSystem> watch(double millis) {
+        return system -> {
+            CalledSystem.Pair pair =
+                    system.pair("proxy", "api").protocol("tls").open(1, 0).receives(500);
+            if (system.seconds % 10 != 0) {
+                pair.calls(3, millis);
+            }
+        };
+    }
+
+    @Test
+    void aMethodThatAServerNoLongerHasPages() throws Exception {
+        Consumer<CalledSystem> reads =
+                system -> system.pair("worker", "stock").protocol("http2").calls(1, 2);
+        raises(
+                reads.andThen(system -> system.pair("worker", "stock").calls(0.3, 2)),
+                reads.andThen(system ->
+                        system.pair("worker", "stock").fails(REJECTED, "gRPC status UNIMPLEMENTED", "", "", 3)),
+                40,
+                true,
+                ".* calls from worker to stock fail: it answers worker with gRPC status UNIMPLEMENTED");
+    }
+
+    @Test
+    void aConsumerThatOnlyPollsPagesWhileItsQueueIsFed() throws Exception {
+        Consumer<CalledSystem> works =
+                QUEUE.andThen(system -> system.pair("worker", "store").calls(5, 2));
+        Consumer<CalledSystem> polls =
+                system -> system.pair("worker", "broker").calls(4, 250).open(1, 1);
+        raises(
+                works,
+                PRODUCER.andThen(polls),
+                70,
+                true,
+                "worker .* to store, and gets less work from broker, whose other clients go on");
+        isQuiet(works, 200, polls);
+    }
+
+    @Test
+    void consumersThatStopTogetherPage() throws Exception {
+        Consumer<CalledSystem> both = QUEUE.andThen(
+                system -> system.pair("mailer", "broker").calls(10, 90).open(1, 1));
+        assertThat(after(1, both).run(70, PRODUCER).summaries())
+                .hasSize(2)
+                .allMatch(summary -> summary.endsWith("to broker, whose other clients go on"));
+    }
+
+    @Test
     void aWorkerThatDialsTheWrongPortPages() throws Exception {
         raises(
                 QUERIES,

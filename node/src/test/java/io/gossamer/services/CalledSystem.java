@@ -78,6 +78,11 @@ final class CalledSystem implements Clock {
             return this;
         }
 
+        Pair receives(int bytes) {
+            totals.numbers().setReceivedBytes(bytes);
+            return this;
+        }
+
         Pair oneWay(int messages) {
             totals.numbers().setOneWay(messages);
             return this;

@@ -66,4 +66,12 @@ class TopologyTest {
         facts.add(Entity.host("n1"), Edge.Kind.CALLS, Entity.endpoint("n1", "127.0.0.1", 5432), 0);
         assertThat(new Topology(facts).calledBy(port)).containsExactly(nginx);
     }
+
+    @Test
+    void aForwardedPortLeadsToTheProgramThatLastAnsweredThere() {
+        Entity port = Entity.endpoint("n1", "10.0.0.1", 30001);
+        facts.add(port, Edge.Kind.ANSWERED_BY, Entity.instance("n1", "shop/old"), 1);
+        facts.add(port, Edge.Kind.ANSWERED_BY, Entity.instance("n2", "shop/web"), 2);
+        assertThat(new Topology(facts).resolve(port)).containsExactly(Entity.instance("n2", "shop/web"));
+    }
 }

@@ -260,7 +260,7 @@ final class Http2 implements Recogniser {
         } else if (has(data, frame, END_STREAM)) {
             // A block with a status of HTTP is the stream's first, so no message can have been missed.
             if (grpc != 0 && streams.lacksMessage(stream, http != HeaderBlocks.UNKNOWN)) {
-                streams.fail(stream, Kind.REJECTED, "a gRPC status and no message");
+                streams.fail(stream, Kind.REJECTED, "a gRPC error");
             }
             streams.succeed(stream);
             streams.forget(stream);

@@ -48,8 +48,10 @@ public final class CallSource implements Source {
     /**
      * @param service whose symptom it would raise
      * @param crashed the program with whose end the calls stopped
+     * @param server the program that has the calls, if it is known
      */
-    private record Run(Observation seen, String service, int windows, Optional<String> crashed) {}
+    private record Run(
+            Observation seen, String service, int windows, Optional<String> crashed, Optional<Entity> server) {}
 
     /** A program and the name of an outside server that it calls. Several names may share an address. */
     private record Use(Entity caller, Entity address, String name) {}
@@ -224,7 +226,8 @@ public final class CallSource implements Source {
                                 .pointingAt(call.callee()),
                         CallJudge.nameOf(calls.caller()),
                         WINDOWS_MIN,
-                        stop.crashed()));
+                        stop.crashed(),
+                        Optional.empty()));
     }
 
     private void extend(JudgedCalls calls, Entity callee, Kind kind, String text, int count, long nowMillis) {
@@ -234,9 +237,12 @@ public final class CallSource implements Source {
                 .quoting(text)
                 .pointingAt(callee);
         boolean gauge = kind == Kind.WAITS || kind == Kind.UNANSWERED;
+        Optional<Entity> server = Optional.of(calls.callee())
+                .filter(party -> party.getKind() == CallParty.Kind.PROGRAM && kind != Kind.UNRESOLVED)
+                .map(party -> Entity.instance(party.getNode(), party.getProgram()));
         runs.merge(
                 new Trouble(call, kind),
-                new Run(seen, calls.callee().getName(), 1, Optional.empty()),
+                new Run(seen, calls.callee().getName(), 1, Optional.empty(), server),
                 (before, now) -> new Run(
                         new Observation(
                                 seen.entity(),
@@ -249,7 +255,8 @@ public final class CallSource implements Source {
                                 seen.pointsAt()),
                         now.service(),
                         before.windows() + 1,
-                        Optional.empty()));
+                        Optional.empty(),
+                        server));
     }
 
     @Override
@@ -286,6 +293,12 @@ public final class CallSource implements Source {
                         call.callee(),
                         run.seen().lastMillis());
             }
+            run.server()
+                    .ifPresent(server -> facts.add(
+                            call.callee(),
+                            Edge.Kind.ANSWERED_BY,
+                            server,
+                            run.seen().lastMillis()));
             addNames(call.callee(), run, facts);
         });
     }

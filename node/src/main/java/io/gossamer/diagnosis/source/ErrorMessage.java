@@ -63,6 +63,9 @@ final class ErrorMessage {
     /** Celery's words before a task's exception. */
     private static final Pattern TASK = Pattern.compile("^Task \\S++ raised unexpected: ");
 
+    private static final int DETAILS_MAX = 2;
+    private static final Pattern DETAIL = Pattern.compile("\\s++\\w++(?: =|:) \"?(.*?)\"?");
+
     private static final String RELAYED = "PHP message: ";
     private static final Pattern UPSTREAM = Pattern.compile("upstream: \"([^\"]{1,300})");
     private static final Pattern SOCKET = Pattern.compile("(?:unix:|socket [\"']?)(/[\\w./@-]+)");
@@ -145,7 +148,7 @@ final class ErrorMessage {
         for (int i = lines.size() - 1; i > 0; i--) {
             Matcher exception = EXCEPTION.matcher(lines.get(i));
             if (exception.matches()) {
-                return exception.group(1);
+                return withDetails(exception.group(1), lines.subList(i + 1, lines.size()));
             }
         }
         return lines.stream()
@@ -154,7 +157,20 @@ final class ErrorMessage {
                         .apply(Escape.truncate(each, LINE_LENGTH_MAX))
                         .isEmpty())
                 .findFirst()
+                .map(first -> withDetails(first, lines.subList(lines.indexOf(first) + 1, lines.size())))
                 .orElse("");
+    }
+
+    /** A line that ends with a colon gives its reason in the indented fields below it, as gRPC's exceptions do. */
+    private static String withDetails(String line, List<String> following) {
+        return !line.endsWith(":")
+                ? line
+                : following.stream()
+                        .limit(DETAILS_MAX)
+                        .map(DETAIL::matcher)
+                        .takeWhile(Matcher::matches)
+                        .map(detail -> " " + detail.group(1))
+                        .reduce(line, String::concat);
     }
 
     /** Empty for a line that reports no trouble. {@code severity} is OTLP's, or 0 if the log has no levels. */

@@ -528,6 +528,7 @@ public final class ProgramWatcher implements AutoCloseable {
                 Comparator.comparing((Program program) -> program.getProblem().isEmpty())
                         .thenComparing(Program::getName, String.CASE_INSENSITIVE_ORDER));
         if (request.getAll() || request.getConnections()) {
+            Map<String, String> byAddress = callers(List.of()).byAddress();
             discovery.families().stream()
                     .filter(family -> !serving.contains(family.root()))
                     .collect(Collectors.groupingBy(this::key))
@@ -537,7 +538,12 @@ public final class ProgramWatcher implements AutoCloseable {
                             request.getAll() || !calls.of(group.getKey()).isEmpty())
                     .map(group -> describe(merged(group.getValue()))
                             .setState("running")
-                            .addAllCalls(request.getConnections() ? calls.of(group.getKey()) : List.of())
+                            .addAllCalls(request.getConnections() ? calls.of(group.getKey()) : List.of()))
+                    // Other hosts know a worker that listens on no port only by its address.
+                    .map(program -> program.addAllAddresses(byAddress.keySet().stream()
+                                    .filter(address -> program.getName().equals(byAddress.get(address)))
+                                    .sorted()
+                                    .toList())
                             .build())
                     .sorted(Comparator.comparingLong(Program::getMemoryBytes).reversed())
                     .forEach(listed::add);

@@ -42,6 +42,7 @@ final class PairBaseline {
     private final UsualDelays delays = new UsualDelays();
     private final Allowance closes = new Allowance();
     private final Allowance oneWay = new Allowance();
+    private final Pushes pushes = new Pushes();
     private final Deque<Window> unlearned = new ArrayDeque<>();
     private CallParty callee;
     private String protocol = "";
@@ -169,6 +170,7 @@ final class PairBaseline {
         if (!window.getIncomplete()) {
             successes.add(counts.getSucceeded(), millis, window.getWatchedShare(), !excess.isEmpty());
             failures.addOperations(counts, millis, window.getWatchedShare());
+            pushes.add(counts, millis);
         }
         boolean settled = successes.dropMillis() == 0
                 || Math.min(successes.dropMillis(), sinceBadMillis) > CallLimits.TOGETHER_MILLIS;
@@ -329,10 +331,10 @@ final class PairBaseline {
                 && 2 * failed.count() >= counts.getSucceeded() - delayed.stalled();
     }
 
-    /** A consumer waits for as long as no work arrives. */
+    /** A consumer waits for as long as no work arrives, and a subscriber for as long as nothing happens. */
     private boolean isConsumer() {
         return caller.getKind() != CallParty.Kind.OUTSIDE
-                && ((polls() && isOpaque() && callee.getKind() != CallParty.Kind.OUTSIDE)
+                && (((polls() || pushes.areUsual()) && isOpaque() && callee.getKind() != CallParty.Kind.OUTSIDE)
                         || failures.stuck.pollsPerSecond() > POLLS_SHARE_MIN * successes.usualPerSecond());
     }
 

@@ -28,6 +28,9 @@ final class UsualFailures {
     /** The loss of one operation counts from this share on. */
     private static final double OPERATION_LOST_MIN = 0.4;
 
+    /** Strangers get these for their probes. A known program gets them from a release that has dropped what it needs. */
+    private static final List<String> NOT_IMPLEMENTED = List.of("501", "gRPC status UNIMPLEMENTED");
+
     private record Reason(Kind kind, String code) {}
 
     private final Map<Reason, Allowance> allowances = new HashMap<>();
@@ -212,6 +215,7 @@ final class UsualFailures {
             case ERROR -> true;
             case REFUSED, UNREACHABLE, HANDSHAKE -> known;
             case DROPPED -> known && !failures.getCode().equals(CLOSED_EARLY);
+            case REJECTED -> known && NOT_IMPLEMENTED.contains(failures.getCode());
             default -> false;
         };
     }

@@ -94,6 +94,11 @@ public record Container(
         return PULL_FAILURES.contains(waiting);
     }
 
+    /** Whether the kubelet cannot create it, as when a key of a Secret is missing. Waiting longer will not help. */
+    public boolean cannotBeCreated() {
+        return waiting.equals("CreateContainerConfigError");
+    }
+
     /** The known server that it runs, judging by its command or its image. */
     public Optional<Product> server() {
         String repository = image.replaceFirst(".*/", "").replaceFirst("[:@].*", "");

@@ -131,6 +131,11 @@ public record Pod(
                                 || (each.isRunning() && each.runningSinceMillis() < readyChangedMillis - 2_000));
     }
 
+    /** Whether it is more than slow to start. */
+    public boolean isBroken() {
+        return hasTurnedUnready() || containers.stream().anyMatch(Container::cannotBeCreated);
+    }
+
     public boolean isRunning() {
         return phase.equals("Running") && containers.stream().allMatch(each -> each.init() || each.isRunning());
     }

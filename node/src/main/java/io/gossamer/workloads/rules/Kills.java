@@ -17,6 +17,9 @@ final class Kills {
 
     private static final long PROBE_AGE_MILLIS_MAX = Duration.ofMinutes(10).toMillis();
 
+    /** Kubernetes' default time between SIGTERM and SIGKILL. */
+    private static final long GRACE_MILLIS = 30_000;
+
     /** @param reason a clause */
     record Kill(long atMillis, String reason) {}
 
@@ -40,15 +43,21 @@ final class Kills {
 
     /** A container that the kubelet kills for a failed probe has only the exit code of that signal. */
     static Optional<String> failedProbe(Workload workload, Pod pod, Container.Run run) {
-        if (run.isOomKill() || !STOP_CODES.contains(run.exitCode())) {
+        if (run.isOomKill()) {
             return Optional.empty();
         }
         return workload.eventsOf(pod)
                 .filter(event -> event.atMillis() > run.endedMillis() - PROBE_AGE_MILLIS_MAX)
+                .filter(event -> STOP_CODES.contains(run.exitCode()) || isAnsweredJustBefore(event, run))
                 .map(WarningEvent::message)
                 .filter(message -> message.startsWith("Liveness probe") || message.startsWith("Startup probe"))
                 // A startup probe fails a few times at every start.
                 .min(Comparator.comparing(message -> message.startsWith("Startup")))
                 .map(message -> Escape.truncate(message, 100));
+    }
+
+    /** Some servers exit with an error code on SIGTERM. A probe that got a reply was not failed by a crash. */
+    private static boolean isAnsweredJustBefore(WarningEvent probe, Container.Run run) {
+        return probe.message().contains("statuscode") && probe.atMillis() > run.endedMillis() - GRACE_MILLIS;
     }
 }

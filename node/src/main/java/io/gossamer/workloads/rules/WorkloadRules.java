@@ -198,7 +198,7 @@ record WorkloadRules(
         }
         boolean cutOff = pod.isEmpty() && workload.ready() > 0;
         boolean broken = cutOff
-                || workload.live().anyMatch(Pod::hasTurnedUnready)
+                || workload.live().anyMatch(Pod::isBroken)
                 || missingImage(workload).isPresent();
         return Optional.of(new Trouble(
                 rule,
@@ -232,7 +232,7 @@ record WorkloadRules(
             return Optional.empty();
         }
         Optional<Pod> failed = unready.stream()
-                .filter(pod -> workload.id.isOnDocker() ? !stated(pod).isEmpty() : pod.hasTurnedUnready())
+                .filter(pod -> workload.id.isOnDocker() ? !stated(pod).isEmpty() : pod.isBroken())
                 .findFirst();
         Pod pod = failed.orElse(unready.get(0));
         return Optional.of(new Trouble(

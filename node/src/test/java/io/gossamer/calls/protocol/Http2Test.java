@@ -146,7 +146,7 @@ class Http2Test {
         flow.ask(call(103)).reply(frame(1, 5, 103, INDEXED));
         flow.ask(frame(1, 5, 105, "\202")).reply(frame(1, 5, 105, INDEXED));
 
-        assertCounts(2, 0, "1 REJECTED a gRPC status and no message");
+        assertCounts(2, 0, "1 REJECTED a gRPC error");
     }
 
     @Test
@@ -165,7 +165,7 @@ class Http2Test {
         flow.ask(call(5)).reply(frame(1, 5, 5, "\210\300\277"));
         flow.ask(call(7)).reply(frame(1, 5, 7, "\210\300\276"));
 
-        assertCounts(1, 0, "2 ERROR gRPC status UNAVAILABLE", "1 REJECTED a gRPC status and no message");
+        assertCounts(1, 0, "2 ERROR gRPC status UNAVAILABLE", "1 REJECTED a gRPC error");
     }
 
     @Test
@@ -185,7 +185,7 @@ class Http2Test {
         flow.ask(call(1)).reply(answer(1, MESSAGE));
         flow.ask(request).reply(frame(1, 5, 3, INDEXED));
 
-        assertCounts(1, 0, "1 REJECTED a gRPC status and no message");
+        assertCounts(1, 0, "1 REJECTED a gRPC error");
     }
 
     @Test

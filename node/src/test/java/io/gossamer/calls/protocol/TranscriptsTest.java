@@ -183,7 +183,7 @@ class TranscriptsTest {
 
         assertThat(failures(network.counts()))
                 .containsExactly(
-                        "3 REJECTED a gRPC status and no message rpc /*",
+                        "3 REJECTED a gRPC error rpc /*",
                         "1 ERROR gRPC status INTERNAL rpc /*",
                         "1 REJECTED gRPC status NOT_FOUND rpc /*");
     }

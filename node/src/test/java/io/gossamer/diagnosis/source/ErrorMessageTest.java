@@ -47,6 +47,8 @@ class ErrorMessageTest {
             E0102 03:04:05.427913 filer.go:237 cannot insert | ERROR | `` | cannot insert
             Timed out; see https://docs.test/a | TIMEOUT | `` | Timed out; see https://docs.test/a
             Bad type; see https://docs.test/a | ERROR | `` | Bad type; see https://docs.test/a
+            Call failed: <Error of RPC that terminated with:~  status = StatusCode.INTERNAL~  details = "no space"~  debug = "x" \
+            | ERROR | `` | Call failed: <Error of RPC that terminated with: StatusCode.INTERNAL no space
             FATAL: database is down | ERROR | database | database is down
             Connection pool is full, discarding connection: a.test | WARNING | `` | Connection pool is full, discarding connection: a.test
             HTTPSConnectionPool(host='a.b', port=443): timed out | TIMEOUT | a.b:443 | HTTPSConnectionPool(host='a.b', port=443): timed out

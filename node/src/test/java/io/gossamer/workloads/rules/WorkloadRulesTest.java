@@ -248,6 +248,15 @@ class WorkloadRulesTest {
     }
 
     @Test
+    void aLoopNamesAProbeThatWasAnsweredWhateverTheExitCode() throws Exception {
+        String probe = "Liveness probe failed: HTTP probe failed with statuscode: 404";
+        events.add(new WarningEvent("shop", "Pod", "cart-1", "Unhealthy", probe, NOW));
+        assertThat(firstAlert(
+                        pod(CART, false, "", container(1, 0, Optional.of(new Container.Run("Error", 1, 30_000, NOW))))))
+                .endsWith("exit code 1 (" + probe + ")");
+    }
+
+    @Test
     void aSecondEvictionForItsOwnLimitIsALoop() throws Exception {
         Pod evicted = Pod.of(Fields.parse("""
                 {metadata: {name: cart-0, namespace: shop, ownerReferences: [{controller: true, kind: Deployment, name: cart}]},
@@ -256,6 +265,21 @@ class WorkloadRulesTest {
         assertThat(firstAlert(pod(CART, true, ""), evicted)).isEmpty();
         assertThat(firstAlert(pod(CART, true, ""), evicted, evicted))
                 .isEqualTo("20 shop/cart keeps being evicted: Usage exceeds the limit");
+    }
+
+    @Test
+    void aContainerThatCannotBeCreatedAlertsAsSoonAsAMissingImage() throws Exception {
+        assertThat(firstAlert(waitingFor("CreateContainerConfigError")).split(" ")[0])
+                .isEqualTo(firstAlert(waitingFor("ImagePullBackOff")).split(" ")[0])
+                .isNotEqualTo(firstAlert(waitingFor("ContainerCreating")).split(" ")[0]);
+    }
+
+    private Pod waitingFor(String reason) {
+        return pod(
+                CART,
+                false,
+                "",
+                new Container("app", "", "cart:7", false, 0, 0, 0, reason, "", 0, Optional.empty(), "", 0));
     }
 
     @Test
