@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -89,12 +90,15 @@ final class FloodAlerts {
                         .isPresent();
     }
 
-    /** Whether they are about one program, have one cause, or are connected by calls. */
+    /** Whether they are about one program, have one cause, or are connected by calls and began together. */
     private static boolean isTied(AlertRecord flood, AlertRecord other, Mesh mesh, Findings findings) {
         ServiceId program = SymptomAlerts.service(flood);
         boolean symptom = SymptomAlerts.isSymptom(other) || SymptomAlerts.isSign(other);
+        AlertRecord lead = mesh.find(Mesh.leadId(other)).orElse(other);
+        boolean together = SymptomAlerts.beganMillis(flood) - SymptomAlerts.beganMillis(lead)
+                < TimeUnit.NANOSECONDS.toMillis(SymptomGroups.CLOSE_NANOS);
         return program.name().equals(other.getLabelsOrDefault("program", other.getLabelsOrDefault("service", "")))
-                || (symptom && findings.areConnected(program, SymptomAlerts.service(other)))
+                || (symptom && together && findings.areConnected(program, SymptomAlerts.service(other)))
                 || findings.explanation().causes().stream()
                         .filter(cause -> cause.share(SymptomAlerts.id(flood)) > 0)
                         .anyMatch((Cause cause) ->

@@ -118,6 +118,18 @@ class OverlappingOutagesTest {
     }
 
     @ParameterizedTest
+    @EnumSource(names = {"RIGHT", "EMPTY"})
+    void aFloodThatBeginsLongAfterAnOutageHasAWarningOfItsOwn(Analysis analysis) {
+        scenario.analysis = analysis;
+        scenario.connectedMailer = true;
+        fault(Kind.SITE_BUG, X, 20, 900, 0, 0);
+        fault(Kind.LOG_FLOOD, X, 500, 800, 0, 0);
+
+        assertThat(run().inbox("chat").pages())
+                .anyMatch(page -> !page.isCritical() && page.text().contains("mailer-x"));
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {0, 20, 50})
     void aLockThatFillsTheQueuesOfTwoReplicasIsOnePage(int alertLag) {
         scenario.stacks.add(X);

@@ -103,6 +103,9 @@ final class Scenario {
     /** Whether all sites are behind one proxy, so that an analysis finds them connected. */
     boolean sharedProxy;
 
+    /** Whether the program that floods its log shares a dependency with its site. */
+    boolean connectedMailer;
+
     long seed;
 
     static Scenario draw(long seed) {

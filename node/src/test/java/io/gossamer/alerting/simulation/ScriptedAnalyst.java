@@ -75,7 +75,9 @@ final class ScriptedAnalyst implements CauseDetector.Analyst {
             int stack = Scenario.STACKS.indexOf(name.substring(name.length() - 1));
             components.put(
                     SymptomAlerts.service(symptom),
-                    name.startsWith("mailer") ? 10 + stack : scenario.sharedProxy ? 0 : stack);
+                    name.startsWith("mailer") && !scenario.connectedMailer
+                            ? 10 + stack
+                            : scenario.sharedProxy ? 0 : stack);
             scenario.faults.stream()
                     .filter(fault -> fault.start() <= now && scenario.analysis != Analysis.EMPTY)
                     .filter(fault -> scenario.analysis == Analysis.WRONG || shows(fault, symptom, name))
