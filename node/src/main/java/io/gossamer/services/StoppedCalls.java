@@ -6,6 +6,7 @@ import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.services.calls.CallJudge;
 import io.gossamer.services.calls.CallLimits;
 import io.gossamer.topology.ServiceId;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -26,7 +27,7 @@ final class StoppedCalls {
 
     /** @param before whether the last evaluation found the caller absent */
     static Assessment assess(CallPair pair, List<CallPair> all, boolean before, long unixMillis) {
-        Calls stopped = pair.most(Calls::getStoppedMillis);
+        Calls stopped = decisiveStop(pair);
         if (stopped.getStoppedMillis() == 0) {
             return pair.recentPerSecond() > pair.usualPerSecond() / 4 ? new Assessment.Healthy(0) : Assessment.UNKNOWN;
         }
@@ -72,6 +73,19 @@ final class StoppedCalls {
                         .toList()));
     }
 
+    /** A replica that stopped earlier without a sign of trouble may have been retired, so its stop does not date the outage. */
+    private static Calls decisiveStop(CallPair pair) {
+        List<Calls> stops = pair.reports().stream()
+                .filter(calls -> calls.getStoppedMillis() > 0)
+                .toList();
+        Comparator<Calls> byLength = Comparator.comparingLong(Calls::getStoppedMillis);
+        return stops.stream()
+                .filter(calls -> !calls.getStopReason().isEmpty())
+                .max(byLength)
+                .or(() -> stops.stream().min(byLength))
+                .orElse(Calls.getDefaultInstance());
+    }
+
     private static Symptom.Part part(NodeRequests node, Calls calls) {
         return new Symptom.Part(
                 node.node(),
@@ -87,7 +101,7 @@ final class StoppedCalls {
     /** The polls of a consumer that time out look like successes, so only the calls that its work causes may stop. */
     private static Optional<String> starvedBy(CallPair pair, Calls stopped, List<CallPair> all, boolean before) {
         // A replica that still gets work shows that the queue hands it out.
-        if (pair.any(calls -> calls.getRecentPerSecond() > STARVED_SHARE * calls.getUsualPerSecond())) {
+        if (pair.any(calls -> calls.getStoppedMillis() == 0 && calls.getUsualPerSecond() > 0)) {
             return Optional.empty();
         }
         return all.stream()

@@ -17,6 +17,7 @@ import io.gossamer.model.NodeId;
 import io.gossamer.model.NodeTrait;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.text.Escape;
+import io.gossamer.topology.WorkloadName;
 import io.gossamer.workloads.model.Container;
 import io.gossamer.workloads.model.Pod;
 import io.gossamer.workloads.model.WorkloadId;
@@ -30,6 +31,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -304,6 +306,9 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
     /** A workload that is scaled up again needs some time before it serves. */
     private static String ofAbsence(ClusterWatcher watcher, AlertRecord alert, long nowMillis) {
         String service = alert.getLabelsOrDefault("service", "");
+        if (!alert.getDetails().getLostCalls().isEmpty()) {
+            return ofStoppedCalls(service, watcher.tracker.state().workloads.keySet(), watcher::wasDeleted);
+        }
         String namespace = alert.getLabelsOrDefault("namespace", "");
         List<Workload> named = watcher.tracker.state().workloads.values().stream()
                 .filter(each ->
@@ -339,6 +344,15 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
                                                         .flatMap(pod -> pod.containers().stream())
                                                         .anyMatch(Container::isIngressNginx)))
                 ? RENAMED
+                : "";
+    }
+
+    /** Calls name a program, not a site, and show that its work still arrives. Only the deletion of its workload excuses it. */
+    static String ofStoppedCalls(String program, Set<WorkloadId> workloads, Predicate<String> wasDeleted) {
+        String label = WorkloadName.labelOf(program);
+        return workloads.stream().noneMatch(id -> id.label().equals(label))
+                        && (wasDeleted.test(label) || wasDeleted.test(WorkloadName.workloadOf(program)))
+                ? STOPPED
                 : "";
     }
 

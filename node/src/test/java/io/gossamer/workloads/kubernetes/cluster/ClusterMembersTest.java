@@ -7,8 +7,10 @@ import io.gossamer.detect.SharedHosts;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.workloads.model.Fields;
 import io.gossamer.workloads.model.Pod;
+import io.gossamer.workloads.model.WorkloadId;
 import io.gossamer.workloads.rules.ClusterState;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -45,6 +47,15 @@ class ClusterMembersTest {
                 new ClusterState.Listing(List.of(pod), List.of(), List.of(), List.of(), List.of(), List.of()),
                 ClusterState.EMPTY);
         assertThat(ClusterMembers.hasNewAgent(state, "mesh-voter-1", node, 1000 * seconds))
+                .isEqualTo(excused);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"shop/printer, false", "shop/printer (Redis), false", "staging/printer, true", "shop/mailer, false"})
+    void stoppedCallsAreExcusedOnlyByADeletion(String program, boolean excused) {
+        Set<WorkloadId> workloads = Set.of(new WorkloadId("shop", "Deployment", "printer"));
+        assertThat(!ClusterMembers.ofStoppedCalls(program, workloads, "printer"::equals)
+                        .isEmpty())
                 .isEqualTo(excused);
     }
 }
