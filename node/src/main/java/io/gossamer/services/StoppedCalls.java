@@ -45,10 +45,11 @@ final class StoppedCalls {
         if (reason.isEmpty() || stopped.getStoppedMillis() < CallLimits.RESTART_MILLIS / 2) {
             return before ? new Assessment.Recovering() : new Assessment.Healthy(0);
         }
-        String loss = (pair.lostShare() > 0.97
+        CallPair named = mostTelling(pair, all);
+        String loss = (named.lostShare() > 0.97
                         ? "has stopped its usual calls to "
-                        : "makes " + Math.round(100 * pair.lostShare()) + "% fewer calls to ")
-                + pair.callee();
+                        : "makes " + Math.round(100 * named.lostShare()) + "% fewer calls to ")
+                + named.callee();
         String absence = loss + ", " + reason.get();
         return new Assessment.Troubled(new Symptom(
                 ServiceRule.ABSENT,
@@ -71,6 +72,21 @@ final class StoppedCalls {
                 IntStream.range(0, pair.reports().size())
                         .mapToObj(i -> part(pair.nodes().get(i), pair.reports().get(i)))
                         .toList()));
+    }
+
+    /** Lookups stop with the calls that they serve, and those say more. */
+    private static CallPair mostTelling(CallPair pair, List<CallPair> all) {
+        return all.stream()
+                .filter(other -> areLookups(pair)
+                        && !areLookups(other)
+                        && other.caller().equals(pair.caller())
+                        && other.lostShare() >= CallLimits.STOPPED_SHARE)
+                .max(Comparator.comparingDouble(CallPair::lostShare))
+                .orElse(pair);
+    }
+
+    private static boolean areLookups(CallPair pair) {
+        return pair.any(calls -> calls.getProtocol().equals("dns"));
     }
 
     /** A replica that stopped earlier without a sign of trouble may have been retired, so its stop does not date the outage. */

@@ -282,7 +282,52 @@ class CallSymptomsTest {
                 system -> system.pair("api", "broker").connects(5, 2, false),
                 50,
                 true,
-                ".*it does not let api in.*");
+                ".*it gets no further than the first few messages with api.*");
+    }
+
+    @Test
+    void theLoginsOfConnectionsThatEndEarlyAreNoSuccesses() throws Exception {
+        raises(
+                system -> system.pair("worker", "files").calls(14, 2).closes(1, 100, 9, false),
+                system -> system.pair("worker", "files").connects(3, 2, false),
+                50,
+                true,
+                "(9\\d|100)% of calls from worker to files (fail|are lost).*");
+    }
+
+    @Test
+    void callsThatWereLeftWaitingEarlierDoNotMakeALullAHang() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Consumer<CalledSystem> leftOver =
+                    system -> system.pair("worker", "db").unacknowledged(2, 200 + system.seconds);
+            assertThat(after(seed, QUERIES)
+                            .run(10, QUERIES.andThen(leftOver))
+                            .run(90, leftOver)
+                            .summaries())
+                    .as("seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aNameThatNoLongerResolvesPagesAlsoDuringALull() throws Exception {
+        Consumer<CalledSystem> others =
+                system -> system.pair("worker", "resolver").protocol("dns").calls("jobs.test", 6, 1);
+        Consumer<CalledSystem> both =
+                others.andThen(system -> system.pair("worker", "resolver").calls("files.test", 6, 1));
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, both).run(60, others.andThen(each -> each.pair("worker", "resolver")
+                    .calls("files.test", 1.5, 1)));
+            assertThat(system.summaries()).isEmpty();
+
+            system.run(50, others.andThen(each -> each.pair("worker", "resolver")
+                    .fails(REJECTED, "NXDOMAIN", "", "files.test", 3)));
+            assertThat(system.summaries())
+                    .as("seed %d", seed)
+                    .singleElement()
+                    .asString()
+                    .contains("NXDOMAIN");
+        }
     }
 
     @Test
@@ -441,6 +486,20 @@ class CallSymptomsTest {
                 true,
                 "worker .* to store, and gets less work from broker, whose other clients go on");
         isQuiet(works, 200, polls);
+    }
+
+    @Test
+    void aStarvedConsumerIsNotDescribedByItsLookups() throws Exception {
+        raises(
+                QUEUE.andThen(system -> system.pair("worker", "resolver")
+                                .protocol("dns")
+                                .calls(10, 1))
+                        .andThen(system -> system.pair("worker", "store").calls(5, 2)),
+                PRODUCER.andThen(
+                        system -> system.pair("worker", "broker").calls(4, 250).open(1, 1)),
+                70,
+                true,
+                "worker .* to store, and gets less work from broker, whose other clients go on");
     }
 
     @Test

@@ -54,6 +54,10 @@ public enum ErrorMeaning {
                     + "|(: |unexpected )EOF$|bad connection|has gone away|lost (the )?connection|not connected|unable to reach"),
     CANCELLED("deadline|abort|cancel");
 
+    /** An exception and its reason, which a dump of its fields follows. */
+    private static final Pattern EXCEPTION =
+            Pattern.compile("\\b[A-Z]\\w{0,40}(?:Error|Exception): [\\p{L} ]{8,40}(?=[,.;] )");
+
     private final Pattern words;
 
     ErrorMeaning(String words) {
@@ -84,6 +88,11 @@ public enum ErrorMeaning {
         return of(message)
                 .filter(meaning -> message.length() > lengthMax && meaning != FATAL)
                 .flatMap(meaning -> meaning.words.matcher(message).results().findFirst())
+                .or(() -> EXCEPTION
+                        .matcher(message)
+                        .results()
+                        .reduce((earlier, later) -> later)
+                        .filter(named -> message.length() > lengthMax && named.end() < message.length()))
                 .map(words -> Quotation.keeping(message, words.start(), words.end(), lengthMax))
                 .orElseGet(() -> Quotation.shorten(message, lengthMax));
     }

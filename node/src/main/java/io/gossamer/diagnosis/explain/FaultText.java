@@ -316,7 +316,8 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
     /** A leak takes time to reach a limit. For any other fault with a reason of its own, an older change is only evidence. */
     private boolean mayHaveActedLate(Observation change) {
         return scene.isRecent(change)
-                && (fault.is(Mechanism.LIMIT, Mechanism.CHANGED, Mechanism.FAILING)
+                && (fault.is(Mechanism.LIMIT, Mechanism.CHANGED)
+                        || (fault.is(Mechanism.FAILING) && change.pointsAt().isEmpty())
                         || scene.isNamedBy(fault.culprit(), change)
                         || scene.inquiry.onsetMillis() - change.onsetMillis()
                                 <= CauseThresholds.RECENT_RELEASE_NANOS / 1_000_000);

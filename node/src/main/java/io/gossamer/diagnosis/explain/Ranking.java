@@ -252,8 +252,11 @@ public final class Ranking {
                         inquiry.onsetMillis(),
                         stoppedLater
                                 ? fault.proof().onsetMillis()
-                                : Math.min(
-                                        complaint.onsetMillis(), fault.proof().onsetMillis()))))
+                                : fault.proof().entity().is(Entity.Kind.TARGET)
+                                        ? complaint.onsetMillis() // a probe's error has no time of its own
+                                        : Math.min(
+                                                complaint.onsetMillis(),
+                                                fault.proof().onsetMillis()))))
                 .setConfidence(confident ? Cause.HIGH : Cause.MEDIUM)
                 .setScore((confident ? CauseThresholds.CONFIDENT_SCORE : 1)
                         + fault.support().proof().compareTo(Proof.SYMPTOM) / 10.0)

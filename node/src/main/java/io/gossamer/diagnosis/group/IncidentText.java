@@ -64,7 +64,8 @@ final class IncidentText {
                 0,
                 CauseSuspect.Evidence.newBuilder()
                         .setSignal("guess")
-                        .setText("Most likely: " + cause.suspect().getSummary())));
+                        .setText((onlyFails(cause) ? "" : "Most likely: ")
+                                + cause.suspect().getSummary())));
         List<String> affected = symptoms.stream()
                 .filter(alert -> !SymptomAlerts.service(alert).equals(service)
                         && alert.getSilencedBy().isEmpty())
@@ -75,7 +76,10 @@ final class IncidentText {
                 .toList();
         String condition = worst.getDetails().getCondition();
         String known = condition.isEmpty() ? worst.getSummary() : condition;
-        String guess = other.map(cause -> "; most likely " + guess(cause)).orElse("");
+        Optional<String> answers = other.filter(IncidentText::onlyFails)
+                .map(cause -> "; " + cause.suspect().getDescription());
+        String guess = answers.orElseGet(
+                () -> other.map(cause -> "; most likely " + guess(cause)).orElse("") + hint(suspect.getEvidenceList()));
         if (absent && worst.getDetails().getJobs()) {
             suspect.setLoss(known);
         }
@@ -93,10 +97,17 @@ final class IncidentText {
                 .clearDependency()
                 .clearChain()
                 .clearMechanism()
-                .setDescription(known + "; cause unclear" + guess + hint(suspect.getEvidenceList()))
+                .setDescription(known + "; cause unclear" + guess)
                 .clearAffectedSubjects()
                 .addAllAffectedSubjects(affected);
         return Phrases.summarise(suspect).build();
+    }
+
+    /** A server that only answers with errors may pass on another's fault, so it is described and not suspected. */
+    private static boolean onlyFails(Cause likely) {
+        return Mechanism.of(likely.suspect()).equals(Optional.of(Mechanism.FAILING))
+                && likely.suspect().getEvidenceList().stream()
+                        .noneMatch(each -> each.getSignal().equals("host"));
     }
 
     /** That a program has stopped is certain, even if its part in the trouble is not. */

@@ -192,8 +192,10 @@ public final class CallSource implements Source {
         String text = 2 * delays.waiting() >= delays.slower()
                 ? "keeps " + (delays.waiting() == 1 ? "a call" : delays.waiting() + " calls") + " of " + caller
                         + " waiting"
-                : "takes " + Phrases.time(delays.millis()) + " to answer " + caller + ", usually "
-                        + Phrases.time(delays.usualMillis());
+                : (delays.ofConnections()
+                                ? "has connections from " + caller + " that last " + Phrases.time(delays.millis())
+                                : "takes " + Phrases.time(delays.millis()) + " to answer " + caller)
+                        + ", usually " + Phrases.time(delays.usualMillis());
         extend(
                 calls,
                 endpoint(calls.callee()),

@@ -35,9 +35,9 @@ final class ErrorMessage {
     private static final Pattern HEADER = Pattern.compile(
             "^.{0,160}?(?:(?<!\\S)\\[[WECF]] | [-|] (?:WARN|WARNING|ERROR|CRITICAL) +[-|] |\\t(?:warn|error)\\t)(?=\\S)");
 
-    /** A level, an object's address, or all but the last of many fields, before the message itself. */
+    /** A level and Python's logger, an object's address, or all but the last of many fields, before the message itself. */
     private static final Pattern PREAMBLE = Pattern.compile(
-            "^(?:\\[(?:ERROR|WARN|FATAL)] )?(?:<0x\\S{1,120}> )?(?:(?:\\w{6,20}: )?(?:\\w++=[^\\s\"]*+ (?=\\w++=)){3,20})?");
+            "^(?:\\[(?:ERROR|WARN|FATAL)] |(?:ERROR|WARNING|CRITICAL)[ :](?:root|__main__|[a-z_]++(?:\\.\\w++){1,6}): ?)?(?:<0x\\S{1,120}> )?(?:(?:\\w{6,20}: )?(?:\\w++=[^\\s\"]*+ (?=\\w++=)){3,20})?");
     /** As mail servers write it. */
     private static final Pattern NAME_AND_ADDRESS = Pattern.compile("(?<![\\w.-])([a-z][\\w.-]*+)\\[[\\d.]{7,15}]:\\d");
     /** As HTTP clients report a request of their own. Other URLs may be those of the visitor, or of a manual. */
@@ -71,8 +71,12 @@ final class ErrorMessage {
     private static final Pattern SOCKET = Pattern.compile("(?:unix:|socket [\"']?)(/[\\w./@-]+)");
     private static final Pattern ADDRESS = Pattern.compile(
             "(?<![\\w.-])(\\d{1,3}(?:\\.\\d{1,3}){3})[\")'\\]]{0,2}(?::|,? port )(\\d{2,5})\\b|(?:://|\\b(?:to|at|tcp) [\"']?|host=')([a-z][\\w.-]*+)(?::|[\"'],? port[ =])(\\d{2,5})\\b");
+
+    /** Without words before it, this may be a file and a line. So it counts only with a store's usual port. */
+    private static final Pattern BARE_ADDRESS = Pattern.compile("(?<!\\S)([a-z][\\w.-]*+):(\\d{4,5}): ");
+
     private static final Pattern NAME = Pattern.compile(
-            "(?i)(?:host name|getaddrinfo for|ENOTFOUND|EAI_AGAIN|UnknownHostException:|lookup(?: failure for:| failed:)?|resolve(?: host:)?|in upstream|server host|connecting to) [\"']?([\\w-]+(?:\\.[\\w-]+)*)|([\\w.-]+) could not be resolved");
+            "(?i)(?:host name|getaddrinfo for|ENOTFOUND|EAI_AGAIN|UnknownHostException:|lookup(?: failure for:| failed:)?|resolve(?: (?:the )?(?:host ?name|host|server|address|proxy|domain|name)(?: for)?:?(?= ))?|in upstream|server host|connecting to) [\"']?([\\w-]+(?:\\.[\\w-]+)*)|([\\w.-]+) could not be resolved");
 
     /** From here on, ports are usually those of clients. */
     private static final int EPHEMERAL_PORT_MIN = 32_768;
@@ -244,6 +248,12 @@ final class ErrorMessage {
                     return Entity.endpoint(node, found.group(group), Integer.parseInt(found.group(group + 1)));
                 })
                 .filter(endpoint -> endpoint.port() < EPHEMERAL_PORT_MIN)
-                .findFirst();
+                .findFirst()
+                .or(() -> BARE_ADDRESS
+                        .matcher(text)
+                        .results()
+                        .map(found -> Entity.endpoint(node, found.group(1), Integer.parseInt(found.group(2))))
+                        .filter(endpoint -> Product.atPort(endpoint.port()).isPresent())
+                        .findFirst());
     }
 }

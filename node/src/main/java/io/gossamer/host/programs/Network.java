@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** The listeners and connections of one network namespace, and the programs that own them. For one thread. */
@@ -30,6 +31,8 @@ final class Network {
     static final class PortUse {
         int open;
         boolean used;
+        /** The user of its accepted connections, unless that is root. */
+        OptionalInt acceptor = OptionalInt.empty();
         /** The inodes of accepted connections; filled only while connections wait. */
         final Set<Long> accepted = new HashSet<>();
     }
@@ -80,7 +83,12 @@ final class Network {
         families.stream().filter(SocketOwners::isStore).forEach(this::reconsider);
         List<TcpSocket> open = listeners.stream()
                 .filter(socket -> !listenerOwners.containsKey(socket.inode())
-                        || (retry && owner(socket).isEmpty()))
+                        || ((retry
+                                        || (socket.uid() == 0
+                                                && use(socket.localPort())
+                                                        .acceptor
+                                                        .isPresent()))
+                                && owner(socket).isEmpty()))
                 // Usual ports come first, so that the servers that they identify are ruled out for the others.
                 .sorted(Comparator.comparing(socket ->
                         families.stream().noneMatch(family -> SocketOwners.hasUsualPort(family, socket.localPort()))))
@@ -97,6 +105,7 @@ final class Network {
                     socket,
                     isNew,
                     formerOwners.get(socket.inode()),
+                    listenerOwners.containsKey(socket.inode()) ? use(socket.localPort()).acceptor : OptionalInt.empty(),
                     family -> !sibling.equals(Optional.of(family.root()))
                             && listenerOwners.containsValue(Optional.of(family.root())));
             listenerOwners.put(socket.inode(), found.owner().map(Family::root));
@@ -144,6 +153,7 @@ final class Network {
             PortUse use = uses.get(socket.localPort());
             if (use != null) {
                 use.used = true;
+                use.acceptor = socket.inode() != 0 && socket.uid() != 0 ? OptionalInt.of(socket.uid()) : use.acceptor;
                 use.open += socket.state() == TcpSocket.ESTABLISHED ? 1 : 0;
                 if (socket.inode() != 0
                         && waiting.contains(socket.localPort())

@@ -180,7 +180,7 @@ final class ProcessTable {
         process.forked = (fields[9] & FORKED_WITHOUT_EXEC) != 0;
         process.cpuTicks = fields[14] + fields[15];
         process.residentPages = fields[24];
-        String command = new String(stat, open + 1, close - open - 1, UTF_8);
+        String command = withoutRole(new String(stat, open + 1, close - open - 1, UTF_8));
         if (!process.settled || !command.equals(process.command)) {
             process.command = command;
             process.hasHelpers =
@@ -188,6 +188,12 @@ final class ProcessTable {
             identify(process, (fields[9] & KERNEL_THREAD) != 0);
         }
         return process;
+    }
+
+    /** The processes of some servers add their role to their command, as in "gunicorn: worker". They are one program. */
+    private static String withoutRole(String command) {
+        int colon = command.indexOf(": ");
+        return colon > 0 ? command.substring(0, colon) : command;
     }
 
     private boolean parseFields(byte[] stat, int start, int length) {

@@ -1,6 +1,7 @@
 package io.gossamer.host.programs;
 
 import io.gossamer.core.os.sockets.TcpSocket;
+import io.gossamer.inventory.LocalCallers;
 import io.gossamer.topology.Product;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +72,7 @@ final class SocketOwners {
                 .toList();
     }
 
-    /** A listener of root may also be that of a server which has given up root since. */
+    /** A listener of root may also be that of a server which has given up root since. Gossamer's helper only looks like one. */
     private List<Family> mayListen(TcpSocket listener, Predicate<Family> listens) {
         List<Family> ofUser = candidates(listener);
         return listener.uid() != 0
@@ -78,6 +80,7 @@ final class SocketOwners {
                 : inGroup(listener.cgroup()).stream()
                         .filter(family -> ofUser.contains(family)
                                 || ((!listens.test(family) || hasUsualPort(family, listener.localPort()))
+                                        && !family.root().application.equals(LocalCallers.DAEMON)
                                         && table.hasChangedUser(family.root())))
                         .toList();
     }
@@ -94,12 +97,20 @@ final class SocketOwners {
     /**
      * @param isNew whether the listener appeared since the last scan
      * @param former the ended process that the listener has outlived, if any
+     * @param acceptor the user who accepts its connections, if that is known to be another than the one who opened it
      * @param listens whether a family has a listener already
      */
     Attribution ofListener(
-            TcpSocket listener, boolean isNew, @Nullable ProcessEntry former, Predicate<Family> listens) {
+            TcpSocket listener,
+            boolean isNew,
+            @Nullable ProcessEntry former,
+            OptionalInt acceptor,
+            Predicate<Family> listens) {
         List<Family> possible = new ArrayList<>();
-        for (Family family : mayListen(listener, listens)) {
+        List<Family> accepting = acceptor.isPresent() && listener.uid() == 0
+                ? candidates(listener.cgroup(), acceptor.getAsInt())
+                : List.of();
+        for (Family family : accepting.size() == 1 ? accepting : mayListen(listener, listens)) {
             ProcessTable.Sockets held = socketsOf(family.root());
             if (held.inodes().contains(listener.inode())) {
                 return new Attribution(Optional.of(family), List.of());

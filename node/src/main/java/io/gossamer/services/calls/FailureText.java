@@ -36,7 +36,8 @@ public final class FailureText {
                         + (failures.getText().isEmpty() ? "" : " (" + failures.getText() + ")");
             case DROPPED ->
                 isShutOut(failures)
-                        ? "does not let " + caller + " in: each connection ends after its first few messages"
+                        ? "gets no further than the first few messages with " + caller
+                                + ", as when a login or a key is rejected"
                         : "closes the connections of " + caller
                                 + (failures.getCode().equals(CallTotals.CUT_OFF)
                                         ? " before its replies are complete"

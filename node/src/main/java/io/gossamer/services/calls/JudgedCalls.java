@@ -55,6 +55,7 @@ public record JudgedCalls(
      * @param waiting the same whether or not they are lost
      * @param unacknowledged whether most packets of those that wait have to be sent again
      * @param millis the typical duration of the slower ones
+     * @param ofConnections whether the durations are the lives of connections, which either end may prolong
      */
     public record Delays(
             int timed,
@@ -64,8 +65,9 @@ public record JudgedCalls(
             int waiting,
             boolean unacknowledged,
             double millis,
-            double usualMillis) {
-        static final Delays NONE = new Delays(0, 0, 0, 0, 0, false, 0, 0);
+            double usualMillis,
+            boolean ofConnections) {
+        static final Delays NONE = new Delays(0, 0, 0, 0, 0, false, 0, 0, false);
 
         public boolean isHang() {
             return 2 * hanging > stalled;
@@ -74,7 +76,15 @@ public record JudgedCalls(
         /** The same when the calls that hang count as failures. */
         Delays withoutHanging() {
             return new Delays(
-                    timed - hanging, stalled - hanging, slower, 0, waiting, unacknowledged, millis, usualMillis);
+                    timed - hanging,
+                    stalled - hanging,
+                    slower,
+                    0,
+                    waiting,
+                    unacknowledged,
+                    millis,
+                    usualMillis,
+                    ofConnections);
         }
 
         /** The same with calls that hung until their client gave up, however soon. */
@@ -88,7 +98,8 @@ public record JudgedCalls(
                     waiting,
                     unacknowledged,
                     millis,
-                    usualMillis);
+                    usualMillis,
+                    ofConnections);
         }
     }
 
@@ -102,7 +113,7 @@ public record JudgedCalls(
     public record Stop(long lastedMillis, String reason, boolean awaitsWork, Optional<String> crashed) {}
 
     JudgedCalls withSuccesses(int more) {
-        Delays timed = new Delays(delays.timed() + more, 0, 0, 0, 0, false, 0, delays.usualMillis());
+        Delays timed = new Delays(delays.timed() + more, 0, 0, 0, 0, false, 0, delays.usualMillis(), false);
         return new JudgedCalls(caller, callee, rows, watchedShare, habit, succeeded + more, failures, timed, stop);
     }
 

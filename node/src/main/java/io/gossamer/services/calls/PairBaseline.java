@@ -150,7 +150,7 @@ final class PairBaseline {
                 ? TLS
                 : counts.getProtocol().isEmpty() ? protocol : counts.getProtocol();
         if (losesItsConnections()) {
-            counts = withoutLogins(counts);
+            counts = withoutLogins(counts, Integer.MAX_VALUE);
         }
         idleMillis = own.isEmpty() ? idleMillis + millis : 0;
         sinceSuccessMillis = counts.getSucceeded() > 0 ? 0 : sinceSuccessMillis + millis;
@@ -164,6 +164,11 @@ final class PairBaseline {
         boolean gone = successes.areLost() && successes.lostShare() >= CallLimits.STOPPED_SHARE;
         runningMillis = gone ? 0 : runningMillis + millis;
         excess = failures.add(counts, millis, gone ? activity : Math.max(1, activity), isOpaque());
+        if (!losesItsConnections()) {
+            excess.stream()
+                    .filter(FailureText::isShutOut)
+                    .forEach(shutOut -> counts = withoutLogins(counts, shutOut.getCount()));
+        }
         oneWay.excess(counts.getOneWay(), millis, 1);
         retries.add(
                 excess, closes.excess(Latencies.count(counts.getLives()), millis, 1), counts.getSucceeded(), millis);
@@ -190,11 +195,18 @@ final class PairBaseline {
                 && counts.getOpen() < open / 2;
     }
 
-    /** The turns of a client that keeps connecting anew are those of its login, and no calls. */
-    private static CallCounts withoutLogins(CallCounts counts) {
+    /**
+     * The turns of a client that keeps connecting anew are those of its login, and no calls.
+     *
+     * @param connections how many of the closed ones to take, the shortest first
+     */
+    private static CallCounts withoutLogins(CallCounts counts, int connections) {
         int turns = 0;
+        int left = connections;
         for (int i = 0; i < Math.min(CallTotals.TURNS_MAX, counts.getClosedAfterTurnsCount()); i++) {
-            turns += i * counts.getClosedAfterTurns(i);
+            int taken = Math.min(left, counts.getClosedAfterTurns(i));
+            turns += i * taken;
+            left -= taken;
         }
         return counts.toBuilder()
                 .setSucceeded(Math.max(0, counts.getSucceeded() - turns))
@@ -296,14 +308,24 @@ final class PairBaseline {
     private boolean isCutOff(CallWindow window) {
         return !window.getIncomplete()
                 && counts.getUnacknowledged() > 0
+                && (Latencies.count(counts.getWaits()) == 0 || !areWaitsOlderThanDrop())
                 && successes.areLost()
                 && successes.lostShare() >= CallLimits.STOPPED_SHARE / 2;
     }
 
     /** Quiet WebSockets inside TLS wait too, and users leave. In a partial hang, the waits rise as the successes fall. */
     private boolean mayHaveLostThemToWaits() {
-        return (longWaits(counts) > 2 * earlierWaits && successes.recentPerSecond() < FALLEN_SHARE * earlierPerSecond)
-                || successes.lostShare() >= CallLimits.STOPPED_SHARE;
+        return !areWaitsOlderThanDrop()
+                && ((longWaits(counts) > 2 * earlierWaits
+                                && successes.recentPerSecond() < FALLEN_SHARE * earlierPerSecond)
+                        || successes.lostShare() >= CallLimits.STOPPED_SHARE);
+    }
+
+    /** Calls beside which others went on succeeding, such as those left over from an earlier outage, did not cause a later loss. */
+    private boolean areWaitsOlderThanDrop() {
+        long lostMillis = Math.max(successes.dropMillis(), sinceSuccessMillis);
+        return Latencies.countOver(counts.getWaits(), 1.25 * lostMillis + 2 * CallLimits.TOGETHER_MILLIS)
+                == Latencies.count(counts.getWaits());
     }
 
     private static long longWaits(CallCounts counts) {

@@ -34,8 +34,20 @@ final class Successes {
 
     private boolean displaced;
 
+    /** The rate just before the latest run of errors, that run's age, and the time since its last error. */
+    private double beforeErrorsPerMilli;
+
+    private long errorsForMillis;
+    private long withoutErrorsMillis = CallLimits.TOGETHER_MILLIS;
+
     /** @param errors whether the window has more errors than usual that may be this one's */
     void add(double count, long millis, double watched, boolean errors) {
+        if (errors && withoutErrorsMillis >= CallLimits.TOGETHER_MILLIS) {
+            beforeErrorsPerMilli = recent / Math.max(1, recentMillis);
+            errorsForMillis = 0;
+        }
+        errorsForMillis += millis;
+        withoutErrorsMillis = errors ? 0 : withoutErrorsMillis + millis;
         double fading = Math.exp(-millis / RECENT_MILLIS);
         recent = fading * recent + count;
         recentMillis = fading * recentMillis + millis;
@@ -64,6 +76,14 @@ final class Successes {
         deepestLostShare = Math.max(deepestLostShare, lostShare());
         errorsAgeMillis = errors ? dropMillis : errorsAgeMillis;
         displaced |= dropMillis <= CallLimits.TOGETHER_MILLIS && errorsAgeMillis >= -CallLimits.TOGETHER_MILLIS / 3;
+        displaced |= errors && hasVanishedWithErrors();
+    }
+
+    /** Errors may also take the place of what an earlier drop had left. */
+    private boolean hasVanishedWithErrors() {
+        return errorsForMillis <= CallLimits.TOGETHER_MILLIS
+                && recent / Math.max(1, recentMillis) < beforeErrorsPerMilli / 8
+                && watchedShare * beforeErrorsPerMilli * errorsForMillis >= 2 * EXPECTED_MIN;
     }
 
     void learn(double count, long millis) {

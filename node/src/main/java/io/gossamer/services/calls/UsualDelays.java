@@ -60,10 +60,12 @@ final class UsualDelays {
         double millis = median(counts.getLatency(), Math.max(slower, stalled));
         double usualMillis = latency.quantileMillis(0.5);
         double lifeP95 = lives.quantileMillis(0.95);
+        boolean ofConnections = false;
         if (opaque && lives.count() >= SHORT_LIVES_MIN && lifeP95 < SHORT_LIFE_MILLIS) {
             int longLives = excess(
                     counts.getLives(), lives, 2 * thresholds.stalledMillis().applyAsDouble(lifeP95));
             if (longLives > stalled) {
+                ofConnections = true;
                 stalled = longLives;
                 millis = median(counts.getLives(), longLives);
                 usualMillis = lives.quantileMillis(0.5);
@@ -80,13 +82,14 @@ final class UsualDelays {
                 waiting,
                 waiting > 0 && 2 * counts.getUnacknowledged() > waiting,
                 waiting >= Math.max(slower, stalled) ? median(counts.getWaits(), waiting) : millis,
-                usualMillis);
+                usualMillis,
+                ofConnections);
     }
 
     /** Of a pair whose waits say nothing, unless it is cut off. Its successes count as timed, so that they can show a recovery. */
     static Delays ofConsumer(CallCounts counts, boolean cutOff) {
         int hanging = cutOff ? counts.getUnacknowledged() : 0;
-        return new Delays(counts.getSucceeded() + hanging, hanging, hanging, hanging, hanging, cutOff, 0, 0);
+        return new Delays(counts.getSucceeded() + hanging, hanging, hanging, hanging, hanging, cutOff, 0, 0, false);
     }
 
     /** How many of the usual waits have ended since the last window. A server that restarts answers all its quiet WebSockets at once. */

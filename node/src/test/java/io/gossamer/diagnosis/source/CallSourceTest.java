@@ -43,7 +43,7 @@ class CallSourceTest {
                 new JudgedCalls.Habit(true, "", 4, 4, true, 100_000),
                 8,
                 new JudgedCalls.Failures(0, Optional.empty(), "", 0),
-                new JudgedCalls.Delays(8, 0, slower, 0, 0, false, 5_000, 1),
+                new JudgedCalls.Delays(8, 0, slower, 0, 0, false, 5_000, 1, false),
                 stop));
     }
 
@@ -60,6 +60,33 @@ class CallSourceTest {
     void theLongWaitOfOneSubscriberIsNoEvidenceAgainstItsServer() {
         assertThat(after(1, Optional.empty()).observations()).noneMatch(seen -> seen.is(Observation.Kind.WAITS));
         assertThat(after(4, Optional.empty()).observations()).anyMatch(seen -> seen.is(Observation.Kind.WAITS));
+    }
+
+    private Facts afterWindowsOf(JudgedCalls.Habit habit, JudgedCalls.Delays delays) {
+        return after(new JudgedCalls(
+                ROW.getCaller(),
+                ROW.getCallee(),
+                List.of(ROW),
+                1,
+                habit,
+                1,
+                new JudgedCalls.Failures(0, Optional.empty(), "", 0),
+                delays,
+                Optional.empty()));
+    }
+
+    @Test
+    void theLifeOfAConnectionIsNotCalledTheTimeToAnswer() {
+        Facts facts = afterWindowsOf(
+                new JudgedCalls.Habit(true, "", 4, 4, false, 100_000),
+                new JudgedCalls.Delays(4, 4, 4, 0, 0, false, 1_900, 5, true));
+
+        assertThat(facts.observations())
+                .filteredOn(seen -> seen.is(Observation.Kind.WAITS))
+                .singleElement()
+                .extracting(Observation::quotation)
+                .asString()
+                .startsWith("has connections from user shop on h1 that last 1.9 s, usually 5");
     }
 
     @Test
@@ -105,7 +132,7 @@ class CallSourceTest {
                 new JudgedCalls.Habit(true, "http", 2, 0, false, 100_000),
                 0,
                 new JudgedCalls.Failures(4, Optional.of(errors), "", 0),
-                new JudgedCalls.Delays(4, 0, 4, 0, 0, false, callMillis, 1),
+                new JudgedCalls.Delays(4, 0, 4, 0, 0, false, callMillis, 1, false),
                 Optional.empty()));
     }
 }

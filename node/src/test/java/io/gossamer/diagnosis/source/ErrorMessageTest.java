@@ -32,6 +32,13 @@ class ErrorMessageTest {
             dial tcp: lookup pay.test on 10.0.0.53:53: no such host | UNRESOLVED | pay.test | dial tcp: lookup pay.test on 10.0.0.53:53: no such host
             HTTPConnectionPool(host='db.test', port=8086): [Errno -2] Name or service not known \
             | UNRESOLVED | db.test | HTTPConnectionPool(host='db.test', port=8086): [Errno -2] Name or service not known
+            ssh: Could not resolve hostname sftp.test: Name or service not known \
+            | UNRESOLVED | sftp.test | ssh: Could not resolve hostname sftp.test: Name or service not known
+            Could not resolve proxy: out.test | UNRESOLVED | out.test | Could not resolve proxy: out.test
+            ERROR root: Cannot render invoice 7 | ERROR | `` | Cannot render invoice 7
+            ERROR:shop.mail:Cannot send | ERROR | `` | Cannot send
+            NetworkTimeout: db-3:27017: timed out | TIMEOUT | db-3:27017 | NetworkTimeout: db-3:27017: timed out
+            Job failed: jobs.go:1234: timed out | TIMEOUT | `` | Job failed: jobs.go:1234: timed out
             write to 10.0.0.9:51234: broken pipe | WARNING | `` | write to 10.0.0.9:51234: broken pipe
             Exception on /a [GET]~  File "a.py"~a.errors.UndefinedColumn: no b | ERROR | `` | a.errors.UndefinedColumn: no b
             F3D70147E: to=<a@b.test>, relay=mx.test[10.0.0.4]:25, delay=0, dsn=4.7.1, status=deferred (banned) | ERROR | 10.0.0.4:25 | status=deferred (banned)
@@ -128,5 +135,13 @@ class ErrorMessageTest {
             assertThat(message.blamed(usual, "n1")).as(written).isEmpty();
             assertThat(message.quotation).doesNotContain("555");
         }
+    }
+
+    @Test
+    void aShortenedMessageKeepsTheExceptionBeforeItsFields() {
+        assertThat(ErrorMeaning.shorten(
+                        "Failed to render invoice 1819 of customer 77, will retry: WriteError: Document failed validation, full error: {'index': 0, 'code': 121}",
+                        80))
+                .contains("WriteError: Document failed validation");
     }
 }

@@ -132,6 +132,13 @@ final class FakeHost implements Exit.Source {
                         socket(TcpSocket.ESTABLISHED, port, 0, uid, inode++)));
     }
 
+    /** Starts a server that opens its port as root, and accepts its one client as another user. */
+    void serverThatLeavesRoot(int pid, String command, int uid, int port) {
+        process(pid, command, uid, "/");
+        listen(pid, 0, port);
+        sockets.get(pid).set(1, socket(TcpSocket.ESTABLISHED, port, 0, uid, inode++));
+    }
+
     /** Replaces a server's client with a new connection to another host. */
     void connect(int pid, int uid) {
         sockets.get(pid).set(1, socket(TcpSocket.ESTABLISHED, 50_000, 0, uid, inode++));

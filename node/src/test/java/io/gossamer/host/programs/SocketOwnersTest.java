@@ -34,4 +34,26 @@ class SocketOwnersTest {
 
         assertThat(host.names()).containsExactlyInAnyOrder("patroni 8008", "PostgreSQL 5432");
     }
+
+    @Test
+    void aPortOfRootBelongsToTheUserWhoAcceptsItsConnections(@TempDir Path directory) throws IOException {
+        FakeHost host = new FakeHost(directory);
+        host.process(50, "perl", 0, "/");
+        host.process(60, "backup", 0, "/");
+        host.serverThatLeavesRoot(100, "h2o", 33, 443);
+        host.pass(44);
+
+        assertThat(host.names()).containsExactly("h2o 443");
+    }
+
+    @Test
+    void processesThatAddTheirRoleToTheirCommandAreOneProgram(@TempDir Path directory) throws IOException {
+        FakeHost host = new FakeHost(directory);
+        host.server(100, "nsd: xfrd", 105, 5353);
+        host.worker(101, 100, "nsd: main", 105);
+        host.worker(102, 101, "nsd: server 1", 105);
+        host.pass(2);
+
+        assertThat(host.names()).containsExactly("nsd 5353");
+    }
 }

@@ -23,10 +23,11 @@ final class Changed implements EntityRule {
         if (trigger.isPresent()) {
             return Stream.of(Fault.of(entity, Mechanism.CHANGED, trigger.get()));
         }
-        // Code can go wrong long after its release, but a proxy's settings take effect at once.
+        // Code can go wrong long after its release, but settings take effect at once.
         return scene
                 .lastChange(entity)
-                .filter(change -> entity.role() != Product.Role.PROXY && scene.isRecent(change))
+                .filter(change ->
+                        entity.role() != Product.Role.PROXY && change.pointsAt().isEmpty() && scene.isRecent(change))
                 .or(() -> earlierRestart(entity, scene))
                 .filter(change -> !isShort(entity.node(), scene))
                 .map(change -> Fault.of(entity, Mechanism.CHANGED, change)
