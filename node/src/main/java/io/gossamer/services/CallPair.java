@@ -1,6 +1,7 @@
 package io.gossamer.services;
 
 import io.gossamer.proto.ServiceHealthReport.Calls;
+import io.gossamer.services.calls.CallLimits;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
@@ -24,8 +25,14 @@ record CallPair(String caller, String callee, List<Calls> reports, List<NodeRequ
         return reports.stream().max(Comparator.comparingDouble(field)).orElseThrow();
     }
 
+    /** A replica that began after another had stopped, as on another node after a deploy, takes its place and does not add to it. */
     double usualPerSecond() {
-        return sum(Calls::getUsualPerSecond);
+        double firstStopMillis = most(Calls::getStoppedMillis).getStoppedMillis();
+        return sum(calls -> firstStopMillis == 0
+                        || calls.getStoppedMillis() > Math.max(0, firstStopMillis - CallLimits.RESTART_MILLIS)
+                        || calls.getRunningMillis() > firstStopMillis + CallLimits.RESTART_MILLIS
+                ? calls.getUsualPerSecond()
+                : 0);
     }
 
     double recentPerSecond() {

@@ -20,6 +20,9 @@ final class StoppedCalls {
     /** In a server whose other clients make this many times its calls, the end of a consumer's work would not show. */
     private static final double OTHERS_FACTOR_MAX = 10;
 
+    /** The rate of a replica that has long gone fades, but does not reach zero. */
+    private static final double IDLE_PER_SECOND = 0.01;
+
     private static final double STEADY_SHARE = 0.75;
     private static final double STARVED_SHARE = 0.5;
 
@@ -117,7 +120,7 @@ final class StoppedCalls {
     /** The polls of a consumer that time out look like successes, so only the calls that its work causes may stop. */
     private static Optional<String> starvedBy(CallPair pair, Calls stopped, List<CallPair> all, boolean before) {
         // A replica that still gets work shows that the queue hands it out.
-        if (pair.any(calls -> calls.getStoppedMillis() == 0 && calls.getUsualPerSecond() > 0)) {
+        if (pair.any(calls -> calls.getStoppedMillis() == 0 && calls.getRecentPerSecond() > IDLE_PER_SECOND)) {
             return Optional.empty();
         }
         return all.stream()

@@ -503,6 +503,21 @@ class CallSymptomsTest {
     }
 
     @Test
+    void aConsumerThatBeganWithABacklogPagesWhenItStops() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, PRODUCER)
+                    .run(6, QUEUE.andThen(each -> each.pair("worker", "broker").calls(400, 1)))
+                    .run(180, QUEUE);
+            assertThat(system.summaries()).as("seed %d", seed).isEmpty();
+            assertThat(system.run(70, PRODUCER).summaries())
+                    .as("seed %d", seed)
+                    .singleElement()
+                    .asString()
+                    .endsWith("to broker, whose other clients go on");
+        }
+    }
+
+    @Test
     void consumersThatStopTogetherPage() throws Exception {
         Consumer<CalledSystem> both = QUEUE.andThen(
                 system -> system.pair("mailer", "broker").calls(10, 90).open(1, 1));

@@ -1,7 +1,6 @@
 package io.gossamer.host.programs;
 
 import io.gossamer.core.os.sockets.TcpSocket;
-import io.gossamer.inventory.LocalCallers;
 import io.gossamer.topology.Product;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,7 +71,7 @@ final class SocketOwners {
                 .toList();
     }
 
-    /** A listener of root may also be that of a server which has given up root since. Gossamer's helper only looks like one. */
+    /** A listener of root may also be that of a server which has given up root since. A JVM cannot, but looks as if it had if it has a capability. */
     private List<Family> mayListen(TcpSocket listener, Predicate<Family> listens) {
         List<Family> ofUser = candidates(listener);
         return listener.uid() != 0
@@ -80,7 +79,7 @@ final class SocketOwners {
                 : inGroup(listener.cgroup()).stream()
                         .filter(family -> ofUser.contains(family)
                                 || ((!listens.test(family) || hasUsualPort(family, listener.localPort()))
-                                        && !family.root().application.equals(LocalCallers.DAEMON)
+                                        && !family.command().equals("java")
                                         && table.hasChangedUser(family.root())))
                         .toList();
     }

@@ -412,6 +412,10 @@ final class PairBaseline {
                 || (bad > 0 && bad >= CallLimits.BAD_SHARE_MIN * (bad + good))
                 || unlearned.stream().anyMatch(Window::lostOperation)
                 || (successes.dropMillis() > 0 && sinceBadMillis < CallLimits.QUIET_ADOPTION_MILLIS);
+        if (!troubled && hasCaughtUp()) {
+            successes.adopt();
+            failures.adopt();
+        }
         boolean dropped = isEstablished() && successes.dropMillis() > 0;
         frozenMillis = troubled || dropped ? frozenMillis + millis : 0;
         if (frozenMillis > (troubled ? CallLimits.ADOPTION_MILLIS : CallLimits.QUIET_ADOPTION_MILLIS) && dropped) {
@@ -424,6 +428,15 @@ final class PairBaseline {
                 learn(oldest.counts(), oldest.millis());
             }
         }
+    }
+
+    /** A new consumer first works off its backlog. What follows is its usual rate, and no drop that would stop it from learning. */
+    private boolean hasCaughtUp() {
+        return !isStanding()
+                && successes.dropMillis() >= CallLimits.LAG_MILLIS
+                && counts.getSucceeded() > 0
+                && errorsPerSecond() < 0.01
+                && sinceBadMillis > CallLimits.TOGETHER_MILLIS;
     }
 
     private void learn(CallCounts past, long millis) {

@@ -183,6 +183,18 @@ class OverlappingCallsTest {
     }
 
     @Test
+    void aProbeTellsWhyTheConnectionsOfOtherClientsEndEarly() {
+        facts.add(seen(ORDERS, Kind.REJECTED).quoting("gets no further").pointingAt(TO_DB));
+        facts.add(Entity.service("PostgreSQL"), Edge.Kind.MEASURED_AT, ORDERS, NOW);
+        facts.add(Entity.service("PostgreSQL"), Edge.Kind.CALLED_AT, TO_DB, NOW);
+        complain(Entity.service("PostgreSQL"), "PostgreSQL");
+        facts.add(seen(Entity.target("db"), Kind.CERTIFICATE).quoting("expired").pointingAt(TO_DB));
+
+        assertThat(causesOf("PostgreSQL"))
+                .containsExactly("the certificate of PostgreSQL on h2 is rejected: \"expired\"");
+    }
+
+    @Test
     void eachServerOfOneCallerHasItsOwnCause() {
         fails(ORDERS, "PostgreSQL", TO_DB, "no such column", 500);
         fails(ORDERS, "Redis", TO_CACHE, "READONLY", 50);

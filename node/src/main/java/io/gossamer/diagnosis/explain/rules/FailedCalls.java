@@ -6,6 +6,7 @@ import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Product;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Follows calls that were seen to fail: by an error in the reply, in a handshake, or by a connection that the server closed. */
@@ -20,6 +21,16 @@ final class FailedCalls implements EntityRule {
         return scene.pointers(entity, Kind.TURNED_AWAY, Kind.REJECTED, Kind.BAD_STATUS)
                 .map(pointer -> {
                     Fault shown = pointer.fault(mechanism(pointer.seen(), isOutside(pointer.callee(), scene)));
+                    // The alerts of TLS 1.3 are encrypted, so only another client can tell why the connections end.
+                    Optional<Observation> certificate =
+                            scene.topology.pointingAt(pointer.callee(), Kind.CERTIFICATE).stream()
+                                    .filter(seen -> scene.isNew(seen)
+                                            && pointer.seen().is(Kind.REJECTED)
+                                            && !isQuotation(pointer.seen()))
+                                    .findFirst();
+                    if (certificate.isPresent()) {
+                        return pointer.to(Fault.of(pointer.callee(), Mechanism.CERTIFICATE, certificate.get()));
+                    }
                     if (pointer.seen().is(Kind.REJECTED)
                             && scene.trigger(entity).isPresent()
                             && scene.trigger(pointer.callee()).isEmpty()) {
