@@ -518,6 +518,12 @@ class CallSymptomsTest {
     }
 
     @Test
+    void lastingConnectionsThatARestartEndsAreNoSlowCalls() throws Exception {
+        isQuiet(VISITORS, 40, VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx")
+                .closes(15, 300_000, 50, true)));
+    }
+
+    @Test
     void consumersThatStopTogetherPage() throws Exception {
         Consumer<CalledSystem> both = QUEUE.andThen(
                 system -> system.pair("mailer", "broker").calls(10, 90).open(1, 1));

@@ -77,7 +77,7 @@ final class IncidentText {
         String condition = worst.getDetails().getCondition();
         String known = condition.isEmpty() ? worst.getSummary() : condition;
         Optional<String> answers = other.filter(IncidentText::onlyFails)
-                .map(cause -> "; " + cause.suspect().getDescription());
+                .map(cause -> "; " + cause.suspect().getDescription().split("; ", 2)[0]);
         String guess = answers.orElseGet(
                 () -> other.map(cause -> "; most likely " + guess(cause)).orElse("") + hint(suspect.getEvidenceList()));
         if (absent && worst.getDetails().getJobs()) {

@@ -71,17 +71,21 @@ final class SocketOwners {
                 .toList();
     }
 
-    /** A listener of root may also be that of a server which has given up root since. A JVM cannot, but looks as if it had if it has a capability. */
+    /** A listener of root may also be that of a server which has given up root since. A JVM cannot do that, so it is the last choice. */
     private List<Family> mayListen(TcpSocket listener, Predicate<Family> listens) {
         List<Family> ofUser = candidates(listener);
-        return listener.uid() != 0
-                ? ofUser
-                : inGroup(listener.cgroup()).stream()
-                        .filter(family -> ofUser.contains(family)
-                                || ((!listens.test(family) || hasUsualPort(family, listener.localPort()))
-                                        && !family.command().equals("java")
-                                        && table.hasChangedUser(family.root())))
-                        .toList();
+        if (listener.uid() != 0) {
+            return ofUser;
+        }
+        List<Family> all = inGroup(listener.cgroup()).stream()
+                .filter(family -> ofUser.contains(family)
+                        || ((!listens.test(family) || hasUsualPort(family, listener.localPort()))
+                                && table.hasChangedUser(family.root())))
+                .toList();
+        List<Family> likely = all.stream()
+                .filter(family -> family.hasUser(0) || !family.command().equals("java"))
+                .toList();
+        return likely.isEmpty() ? all : likely;
     }
 
     /** No process gets more than half of what this scan may still read, so that a large one does not hide the others. */

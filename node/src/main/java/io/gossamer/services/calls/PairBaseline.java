@@ -25,8 +25,10 @@ final class PairBaseline {
 
     private static final double CALLS_PER_LASTING_CONNECTION = 30;
 
-    /** A rate below this share of the earlier one has fallen. */
+    /** A rate has fallen if it is below this share of the earlier one, and by this many standard deviations. */
     private static final double FALLEN_SHARE = 0.85;
+
+    private static final double FALLEN_DEVIATIONS = 3;
 
     private static final double HEARTBEATS_PER_SECOND_MIN = 1 / 150.0;
 
@@ -315,9 +317,11 @@ final class PairBaseline {
 
     /** Quiet WebSockets inside TLS wait too, and users leave. In a partial hang, the waits rise as the successes fall. */
     private boolean mayHaveLostThemToWaits() {
+        double chance = FALLEN_DEVIATIONS * Math.sqrt(earlierPerSecond / (2 * Successes.RECENT_MILLIS / 1e3));
+        boolean fallen =
+                successes.recentPerSecond() < Math.min(FALLEN_SHARE * earlierPerSecond, earlierPerSecond - chance);
         return !areWaitsOlderThanDrop()
-                && ((longWaits(counts) > 2 * earlierWaits
-                                && successes.recentPerSecond() < FALLEN_SHARE * earlierPerSecond)
+                && ((longWaits(counts) > 2 * earlierWaits && fallen)
                         || successes.lostShare() >= CallLimits.STOPPED_SHARE);
     }
 

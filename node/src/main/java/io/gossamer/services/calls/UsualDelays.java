@@ -3,6 +3,7 @@ package io.gossamer.services.calls;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallDurations;
 import io.gossamer.services.calls.JudgedCalls.Delays;
+import io.gossamer.topology.CallTotals;
 import io.gossamer.topology.Latencies;
 import java.util.function.DoubleUnaryOperator;
 
@@ -20,6 +21,7 @@ final class UsualDelays {
     private final Latencies lives = new Latencies();
     private final Latencies waits = new Latencies();
     private double windows;
+    private double usualWithManyTurns;
     private CallDurations lastWaits = CallDurations.getDefaultInstance();
 
     void learn(CallCounts counts, long millis) {
@@ -28,6 +30,7 @@ final class UsualDelays {
         for (Latencies usual : new Latencies[] {latency, lives, waits}) {
             usual.scale(fading);
         }
+        usualWithManyTurns = fading * usualWithManyTurns + closedAfterManyTurns(counts);
         latency.add(counts.getLatency(), 1);
         lives.add(counts.getLives(), 1);
         waits.add(counts.getWaits(), 1);
@@ -62,8 +65,14 @@ final class UsualDelays {
         double lifeP95 = lives.quantileMillis(0.95);
         boolean ofConnections = false;
         if (opaque && lives.count() >= SHORT_LIVES_MIN && lifeP95 < SHORT_LIFE_MILLIS) {
+            // A connection that was kept open for many calls ends when its server restarts. Its life is no call's
+            // duration.
+            int keptOpen = 2 * usualWithManyTurns < lives.count() ? closedAfterManyTurns(counts) : 0;
             int longLives = excess(
-                    counts.getLives(), lives, 2 * thresholds.stalledMillis().applyAsDouble(lifeP95));
+                            counts.getLives(),
+                            lives,
+                            2 * thresholds.stalledMillis().applyAsDouble(lifeP95))
+                    - keptOpen;
             if (longLives > stalled) {
                 ofConnections = true;
                 stalled = longLives;
@@ -84,6 +93,12 @@ final class UsualDelays {
                 waiting >= Math.max(slower, stalled) ? median(counts.getWaits(), waiting) : millis,
                 usualMillis,
                 ofConnections);
+    }
+
+    private static int closedAfterManyTurns(CallCounts counts) {
+        return counts.getClosedAfterTurnsCount() > CallTotals.TURNS_MAX
+                ? counts.getClosedAfterTurns(CallTotals.TURNS_MAX)
+                : 0;
     }
 
     /** Of a pair whose waits say nothing, unless it is cut off. Its successes count as timed, so that they can show a recovery. */

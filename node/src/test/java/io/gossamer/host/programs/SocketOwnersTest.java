@@ -56,4 +56,15 @@ class SocketOwnersTest {
 
         assertThat(host.names()).containsExactly("nsd 5353");
     }
+
+    @Test
+    void aJvmOfAnotherUserIsNoRivalForAPortOfRoot(@TempDir Path directory) throws IOException {
+        FakeHost host = new FakeHost(directory);
+        host.process(50, "java", 65_534, "/");
+        host.serverThatLeavesRoot(100, "nsd", 105, 53);
+        host.dropClients(100);
+        host.pass(2);
+
+        assertThat(host.names()).containsExactly("nsd 53");
+    }
 }
