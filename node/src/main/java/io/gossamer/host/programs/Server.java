@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,8 @@ final class Server {
             this.sinceNanos = sinceNanos;
         }
     }
+
+    private static final Pattern WITH_ROLE = Pattern.compile("([^:*]++):[ *]");
 
     /** Identifies its alerts, so it never changes. */
     final String id;
@@ -99,7 +103,15 @@ final class Server {
                         Stream.of(
                                 name, WorkloadName.labelOf(name), WorkloadName.workloadOf(name), command, scope.unit()),
                         ports.stream().map(port -> ":" + port))
-                .anyMatch(text -> !text.isEmpty() && HostWatchConfig.matches(pattern, text));
+                .anyMatch(text -> selects(pattern, text));
+    }
+
+    /** A pattern may give a process's role, as in "gunicorn: worker", although programs are named without it. */
+    static boolean selects(String pattern, String name) {
+        Matcher withRole = WITH_ROLE.matcher(pattern);
+        return !name.isEmpty()
+                && (HostWatchConfig.matches(pattern, name)
+                        || (withRole.lookingAt() && HostWatchConfig.matches(withRole.group(1), name)));
     }
 
     String portList() {

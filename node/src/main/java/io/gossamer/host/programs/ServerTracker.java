@@ -651,7 +651,7 @@ final class ServerTracker {
                                     names.apply(family),
                                     family.command(),
                                     family.scope().unit())
-                            .anyMatch(text -> !text.isEmpty() && HostWatchConfig.matches(pattern, text)));
+                            .anyMatch(text -> Server.selects(pattern, text)));
             long since = expectedSeenNanos.merge(pattern, scan.nanos(), (before, now) -> seen ? now : before);
             if (scan.nanos() - since >= PATIENCE_NANOS) {
                 Server absent = new Server(

@@ -72,6 +72,16 @@ class ServerTrackerTest {
                         "program_down: cron.service on db-1 is expected, but is not running");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"gunicorn", "gunicorn: maste", "gunicorn: *", "gunicorn:*"})
+    void anExpectedProgramMayBeGivenWithItsRole(String pattern) throws IOException {
+        host.expect(pattern);
+        host.server(200, "gunicorn: maste", 106, 8000);
+        assertThat(host.pass(340)).isEmpty();
+        host.end(200, Exit.ofStatus(15));
+        assertThat(host.pass(340)).singleElement().asString().contains("gunicorn", "is expected to run");
+    }
+
     @Test
     void exitsOfUnknownReasonRaiseNothingByThemselves() throws IOException {
         for (int pid = 100; pid < 105; pid++) {
