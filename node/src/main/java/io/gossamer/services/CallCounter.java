@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** Counts this node's judged calls for each pair as {@link ServiceCounter} does a service's requests, and reports them. Not thread-safe. */
 final class CallCounter {
@@ -33,6 +34,7 @@ final class CallCounter {
         long failedMillis;
         Optional<JudgedCalls> stalled = Optional.empty();
         long stalledMillis;
+        final Map<String, Long> calleeNodesMillis = new TreeMap<>();
 
         Pair(ServiceCounter counter, JudgedCalls first) {
             this.counter = counter;
@@ -64,6 +66,9 @@ final class CallCounter {
             pair.latest = calls;
             pair.seenMillis = nowMillis;
             pair.counter.addCalls(calls, nowMillis);
+            calls.rows()
+                    .forEach(row -> pair.calleeNodesMillis.put(row.getCallee().getNode(), nowMillis));
+            pair.calleeNodesMillis.values().removeIf(millis -> nowMillis - millis > DESCRIBED_MILLIS);
             if (calls.failures().count() > 0) {
                 pair.failed = Optional.of(calls);
                 pair.failedMillis = nowMillis;
@@ -121,6 +126,8 @@ final class CallCounter {
                 .setFromOutside(pair.latest.caller().getKind() == CallParty.Kind.OUTSIDE)
                 .setFromUnknown(CallJudge.isUnknown(pair.latest.caller()))
                 .setToOutside(pair.latest.callee().getKind() == CallParty.Kind.OUTSIDE)
+                .addAllCalleeNodes(
+                        pair.calleeNodesMillis.keySet().stream().limit(2).toList())
                 .setProtocol(habit.protocol())
                 .setUsualPerSecond((float) habit.usualPerSecond())
                 .setRecentPerSecond((float) habit.recentPerSecond())

@@ -4,8 +4,10 @@ import io.gossamer.proto.ServiceHealthReport.Calls;
 import io.gossamer.services.calls.CallLimits;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
 
 /**
  * What all nodes report of the calls between one caller and one callee.
@@ -41,6 +43,13 @@ record CallPair(String caller, String callee, List<Calls> reports, List<NodeRequ
 
     double lostShare() {
         return usualPerSecond() == 0 ? 0 : Math.max(0, 1 - recentPerSecond() / usualPerSecond());
+    }
+
+    /** Not all of them, but enough to tell one from several. */
+    Set<String> calleeNodes() {
+        return reports.stream()
+                .flatMap(calls -> calls.getCalleeNodesList().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Whether some calls of the window failed or were slow. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Finds the servers whose calls fail or are slow. Calls stand for users' requests where nothing nearer to the users is measured, and are
@@ -155,10 +156,21 @@ final class CallSymptoms {
                         && other.lostShare() >= CallLimits.STOPPED_SHARE);
     }
 
+    /** Calls that all go to one of a server's replicas say nothing about the others. */
+    private String calleeOf(CallPair pair) {
+        Set<String> own = pair.calleeNodes();
+        boolean oneOfSeveral = own.size() == 1
+                && !own.contains("")
+                && pairs.stream()
+                        .anyMatch(
+                                other -> other.callee().equals(pair.callee()) && !own.containsAll(other.calleeNodes()));
+        return pair.callee() + (oneOfSeveral ? " on " + own.iterator().next() : "");
+    }
+
     private Symptom describe(CallPair pair, Calls worst, Symptom counts) {
         boolean errors = counts.rule() == ServiceRule.ERRORS;
         boolean entry = standsForUsers(pair);
-        String calls = " calls from " + pair.caller() + " to " + pair.callee();
+        String calls = " calls from " + pair.caller() + " to " + calleeOf(pair);
         boolean ofOperation = errors
                 && !worst.getLostOperation().isEmpty()
                 && !worst.getProtocol().equals("dns")

@@ -86,6 +86,60 @@ class CallSymptomsTest {
     }
 
     @Test
+    void callsToOneDeadReplicaAreNotGivenAsThoseToAll() throws Exception {
+        Consumer<CalledSystem> others = system -> system.pair("api", "db@h2").calls(20, 2);
+        raises(
+                QUERIES.andThen(others),
+                others.andThen(system -> system.pair("worker", "db").fails(REFUSED, 1)),
+                30,
+                true,
+                "\\d+% of calls from worker to db on h1 fail: .*");
+    }
+
+    @Test
+    void aSlowJobIsNotComparedWithTheQuickJobsOfItsUser() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = afterQuickJobs(seed);
+            system.run(200, QUERIES.andThen(each -> each.pair(SHARED_USER, "db")
+                    .calls(0.5, 5_000)
+                    .open(1, 0)
+                    .waits(1, 2)));
+            assertThat(system.run(90, QUERIES).summaries()).as("seed %d", seed).isEmpty();
+        }
+    }
+
+    @Test
+    void aJobThatBecomesSlowWhileItRunsIsNoticed() throws Exception {
+        CalledSystem system = afterQuickJobs(1)
+                .run(180, QUERIES.andThen(each -> each.pair(SHARED_USER, "db").calls(5, 2)))
+                .run(90, QUERIES.andThen(each -> each.pair(SHARED_USER, "db").calls(3, 3_000)));
+        assertThat(system.summaries()).singleElement().asString().contains("from user shop on h1 to db are slow");
+    }
+
+    @Test
+    void moreLongPollsAreNoSlownessUnlessTheyDisplaceQuickCalls() throws Exception {
+        Consumer<CalledSystem> polls = system -> system.pair(OUTSIDE, "nginx").calls(0.4, 25_000);
+        isQuiet(VISITORS.andThen(polls), 240, VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx")
+                .calls(8, 25_000)));
+        raises(
+                VISITORS.andThen(polls),
+                polls.andThen(
+                        system -> system.pair(OUTSIDE, "nginx").calls(5, 30).calls(10, 25_000)),
+                60,
+                true,
+                "\\d+% of calls from outside clients to nginx are slow.*");
+    }
+
+    private static CalledSystem afterQuickJobs(int seed) throws ConfigException {
+        CalledSystem system = after(seed, QUERIES);
+        for (int job = 0; job < 3; job++) {
+            system.run(80, QUERIES.andThen(each -> each.pair(SHARED_USER, "db").calls(5, 2)))
+                    .run(400, QUERIES);
+        }
+        return system;
+    }
+
+    @Test
     void refusalsWithoutAKnownOwnerPageIfAKnownCallerLosesItsCalls() throws Exception {
         raises(QUERIES, system -> system.pair(HOST, "db").fails(REFUSED, 1), 40, true, ".*programs on h1 to db fail.*");
         CalledSystem system =

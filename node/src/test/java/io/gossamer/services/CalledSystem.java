@@ -140,7 +140,7 @@ final class CalledSystem implements Clock {
         monitor = new ServiceMonitor(() -> config, this);
     }
 
-    /** A callee with a dot in its name is outside the mesh. */
+    /** A callee with a dot in its name is outside the mesh, and NAME@NODE is a replica on another node. */
     Pair pair(String caller, String callee) {
         return pairs.computeIfAbsent(List.of(caller, callee), first -> new Pair());
     }
@@ -219,6 +219,10 @@ final class CalledSystem implements Clock {
         }
         if (name.equals(SHARED_USER)) {
             return party(HOST).setUser("shop");
+        }
+        if (name.contains("@")) {
+            String[] parts = name.split("@", 2);
+            return party(parts[0]).setNode(parts[1]);
         }
         return name.equals(HOST)
                 ? party.setKind(CallParty.Kind.HOST).setNode(HOST)

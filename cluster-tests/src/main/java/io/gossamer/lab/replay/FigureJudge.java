@@ -42,7 +42,8 @@ final class FigureJudge {
 
     private static final Pattern REQUESTS =
             Pattern.compile("([\\d.]+)% of (?:([A-Z]+) (/\\S*) )?requests to (\\S+) fail\\b");
-    private static final Pattern CALLS = Pattern.compile("([\\d.]+)% of calls from (.+?) to (\\S+) fail\\b");
+    private static final Pattern CALLS =
+            Pattern.compile("([\\d.]+)% of calls from (.+?) to (\\S+)(?: on (\\S+))? fail\\b");
     private static final Pattern HOLDS = Pattern.compile(" holds (\\d+) of its \\d+ connections");
     private static final String STATUS = "http.response.status_code";
 
@@ -137,7 +138,7 @@ final class FigureJudge {
             called.add(new Count(
                     atMs,
                     pair.getCaller().getName(),
-                    pair.getCallee().getName(),
+                    pair.getCallee().getName() + " on " + pair.getCallee().getNode(),
                     counts.getSucceeded() + all,
                     all - rejected,
                     rejected));
@@ -161,7 +162,7 @@ final class FigureJudge {
                         recentMs,
                         Stream.of(called.stream()
                                 .filter(inTime)
-                                .filter(count -> count.operation().equals(said.group(3))
+                                .filter(count -> isCallee(count.operation(), said)
                                         && count.source()
                                                 .equals(said.group(2)
                                                         .replaceFirst("^programs on |^outside clients$", ""))))));
@@ -172,6 +173,11 @@ final class FigureJudge {
                         .noneMatch(count -> count.all() >= (1 - TOLERANCE) * Long.parseLong(said.group(1))))
                 .map(said -> "nobody held " + said.group(1) + " connections");
         return Stream.concat(Stream.concat(requests, calls).flatMap(Optional::stream), held);
+    }
+
+    private static boolean isCallee(String callee, MatchResult said) {
+        String named = said.group(3) + " on ";
+        return said.group(4) == null ? callee.startsWith(named) : callee.equals(named + said.group(4));
     }
 
     private static Predicate<Count> ofRoute(MatchResult said) {

@@ -41,11 +41,12 @@ final class PairBaseline {
     final Retries retries = new Retries();
 
     private final UsualFailures failures = new UsualFailures();
-    private final UsualDelays delays = new UsualDelays();
     private final Allowance closes = new Allowance();
     private final Allowance oneWay = new Allowance();
     private final Pushes pushes = new Pushes();
     private final Deque<Window> unlearned = new ArrayDeque<>();
+    private UsualDelays delays = new UsualDelays();
+    private Runs runs = new Runs(0);
     private CallParty callee;
     private String protocol = "";
     private double polling;
@@ -89,6 +90,7 @@ final class PairBaseline {
         protocol = stored.getUsual().getProtocol();
         polling = stored.getPolling();
         workedMillis = stored.getWorkedMillis();
+        runs = new Runs(millis);
         calls = Math.max(calls, CallLimits.ESTABLISHED_CALLS);
     }
 
@@ -153,6 +155,9 @@ final class PairBaseline {
                 : counts.getProtocol().isEmpty() ? protocol : counts.getProtocol();
         if (losesItsConnections()) {
             counts = withoutLogins(counts, Integer.MAX_VALUE);
+        }
+        if (!own.isEmpty() && caller.getKind() != CallParty.Kind.OUTSIDE && runs.add(millis, idleMillis)) {
+            delays = new UsualDelays();
         }
         idleMillis = own.isEmpty() ? idleMillis + millis : 0;
         sinceSuccessMillis = counts.getSucceeded() > 0 ? 0 : sinceSuccessMillis + millis;
@@ -252,7 +257,7 @@ final class PairBaseline {
                         displaced || successes.areDisplacedBy(errorsPerSecond()))
                 : Failures.NONE;
         boolean asks = successes.usualPerSecond() >= oneWay.usualPerSecond() / 2;
-        Delays delayed = established && !isConsumer() && asks
+        Delays delayed = established && !isConsumer() && asks && !runs.hasJustBegun()
                 ? delays.judge(
                         awaitsNoAnswer() ? counts.toBuilder().clearWaits().build() : counts,
                         thresholds,

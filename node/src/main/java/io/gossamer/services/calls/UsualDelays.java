@@ -14,6 +14,16 @@ final class UsualDelays {
 
     private static final double SHORT_LIVES_MIN = 8;
 
+    /** A pair has long polls if this share of its calls usually takes this long. */
+    private static final double LONG_POLLS_SHARE_MIN = 0.01;
+
+    private static final double LONG_POLL_MILLIS = 5_000;
+
+    /** Further long polls have displaced nothing while this share of the quicker calls goes on. */
+    private static final double QUICK_SHARE_MIN = 0.8;
+
+    private static final double RECENT_WINDOWS = 5;
+
     /** The thresholds for an operation with a given usual 95th percentile. */
     record Thresholds(DoubleUnaryOperator slowMillis, DoubleUnaryOperator stalledMillis) {}
 
@@ -22,6 +32,7 @@ final class UsualDelays {
     private final Latencies waits = new Latencies();
     private double windows;
     private double usualWithManyTurns;
+    private double recentQuickPerWindow;
     private CallDurations lastWaits = CallDurations.getDefaultInstance();
 
     void learn(CallCounts counts, long millis) {
@@ -57,9 +68,9 @@ final class UsualDelays {
         double p95 = latency.quantileMillis(0.95);
         double slowMillis = thresholds.slowMillis().applyAsDouble(p95);
         double stalledMillis = thresholds.stalledMillis().applyAsDouble(p95);
-        int released = released(counts.getWaits(), stalledMillis);
-        int stalled = Math.max(0, excess(counts.getLatency(), latency, stalledMillis) - released);
-        int slower = Math.max(0, excess(counts.getLatency(), latency, slowMillis) - released);
+        int polls = Math.max(released(counts.getWaits(), stalledMillis), longPolls(counts.getLatency(), stalledMillis));
+        int stalled = Math.max(0, excess(counts.getLatency(), latency, stalledMillis) - polls);
+        int slower = Math.max(0, excess(counts.getLatency(), latency, slowMillis) - polls);
         double millis = median(counts.getLatency(), Math.max(slower, stalled));
         double usualMillis = latency.quantileMillis(0.5);
         double lifeP95 = lives.quantileMillis(0.95);
@@ -105,6 +116,17 @@ final class UsualDelays {
     static Delays ofConsumer(CallCounts counts, boolean cutOff) {
         int hanging = cutOff ? counts.getUnacknowledged() : 0;
         return new Delays(counts.getSucceeded() + hanging, hanging, hanging, hanging, hanging, cutOff, 0, 0, false);
+    }
+
+    /** How many calls are as long as a pair's usual long polls, and have not taken the place of quick ones. More open tabs are no slowness. */
+    private int longPolls(CallDurations ended, double stalledMillis) {
+        long quick = Latencies.count(ended) - Latencies.countOver(ended, stalledMillis);
+        recentQuickPerWindow += (quick - recentQuickPerWindow) / RECENT_WINDOWS;
+        double usualQuickPerWindow = (latency.count() - latency.countOver(stalledMillis)) / Math.max(1, windows);
+        return latency.countOver(LONG_POLL_MILLIS) >= LONG_POLLS_SHARE_MIN * latency.count()
+                        && recentQuickPerWindow >= QUICK_SHARE_MIN * usualQuickPerWindow
+                ? (int) Latencies.countOver(ended, Math.max(LONG_POLL_MILLIS, stalledMillis))
+                : 0;
     }
 
     /** How many of the usual waits have ended since the last window. A server that restarts answers all its quiet WebSockets at once. */
