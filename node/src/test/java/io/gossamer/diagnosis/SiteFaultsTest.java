@@ -427,6 +427,17 @@ class SiteFaultsTest {
     }
 
     @Test
+    void aServerDoesNotWaitForAJobThatHasFinished() throws Exception {
+        healthy += """
+                instances { name: 'importer' started_millis: 1 }
+                flows { callers: 'importer' address: '127.0.0.1' port: 3306 open: 1 }
+                """;
+        assertThat(explain(CART_HANGS + "flows { callers: 'cart' address: '127.0.0.1' port: 3306 waiting: 5 }", ""))
+                .map(CauseSuspect::getSubject)
+                .containsExactly("MariaDB on n1");
+    }
+
+    @Test
     void oneWaitOnASideBranchDoesNotExplainMany() throws Exception {
         healthy = WITH_SCANNER;
         assertCause(WITH_SCANNER + """
@@ -464,6 +475,14 @@ class SiteFaultsTest {
                         .toString())
                 .contains("[deleted]")
                 .doesNotContain("Bad card");
+    }
+
+    @Test
+    void aCrashLoopThatNoSampleCatchesShowsInTheLog() throws Exception {
+        assertThat(explain(HEALTHY.replaceAll(".*'cart'.*", ""), "ImportError: no module named qrbill"))
+                .map(CauseSuspect::getDescription)
+                .containsExactly(
+                        "cart on n1 has stopped after saying \"ImportError: no module named qrbill\"; it keeps restarting");
     }
 
     @Test

@@ -9,7 +9,9 @@ import io.gossamer.proto.NotificationState;
 import io.gossamer.text.Escape;
 import io.gossamer.text.Severities;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Keeps in an alert's record which victims its messages name. One that is added after the first message calls for an update. */
@@ -79,7 +81,7 @@ public final class Announcements {
         if (find(speaker, alertId, victim).isEmpty()) {
             speaker.addLateFailuresBuilder()
                     .setVictim(victim.name())
-                    .setAddedStateNanos(isUnsent(speaker) ? 0 : nowNanos);
+                    .setAddedStateNanos(isUnsent(speaker) ? 0 : nextMessageNanos(speaker, nowNanos));
         }
         speaker.getLateFailuresBuilderList().stream()
                 .filter(entry -> entry.getVictim().equals(victim.name())
@@ -99,6 +101,22 @@ public final class Announcements {
     private static boolean isUnsent(AlertRecordOrBuilder speaker) {
         return speaker.getNotificationsList().stream()
                 .allMatch(record -> record.getReceiver().equals(Paging.LOG) || Paging.isWaitingInGroup(record));
+    }
+
+    /** If an update waits in its group for every receiver, it will name a new victim too, and no further one is needed. */
+    private static long nextMessageNanos(AlertRecordOrBuilder speaker, long nowNanos) {
+        Map<Boolean, List<NotificationRecord>> byWaiting = speaker.getNotificationsList().stream()
+                .filter(record -> !record.getReceiver().equals(Paging.LOG))
+                .collect(Collectors.partitioningBy(Paging::isWaitingInGroup));
+        List<NotificationRecord> waiting = byWaiting.getOrDefault(true, List.of());
+        long queuedNanos = waiting.stream()
+                .mapToLong(record -> record.getQueuedAt().getStateNanos())
+                .min()
+                .orElse(nowNanos);
+        boolean forAll = byWaiting.getOrDefault(false, List.of()).stream()
+                .allMatch(written -> written.getQueuedAt().getStateNanos() < queuedNanos
+                        && waiting.stream().anyMatch(next -> next.getReceiver().equals(written.getReceiver())));
+        return forAll ? queuedNanos : nowNanos;
     }
 
     /** Whether a victim came too late for this message. */

@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.explain;
 
 import io.gossamer.diagnosis.explain.rules.Fault;
+import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.diagnosis.explain.rules.Scene;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
@@ -14,7 +15,16 @@ record Clause(Observation fact, String text) {
     boolean fits(Fault fault, Scene scene) {
         return fact.equals(fault.proof())
                 || fault.trail().contains(fact)
-                || (isAbout(fault, scene) && isOfOutage(scene));
+                || (isAbout(fault, scene) && isOfOutage(scene) && !isUnrelatedChange(fact, fault, scene));
+    }
+
+    /** A host has many files, and one that changed a while ago says nothing about its shortage. */
+    static boolean isUnrelatedChange(Observation fact, Fault fault, Scene scene) {
+        return fact.is(Kind.CHANGED)
+                && fact.entity().is(Entity.Kind.HOST)
+                && fault.culprit().is(Entity.Kind.HOST)
+                && fault.is(Mechanism.LIMIT)
+                && !scene.isShortlyBefore(fact);
     }
 
     private boolean isAbout(Fault fault, Scene scene) {

@@ -106,13 +106,18 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
         return new Clause(fact, fact.quotation());
     }
 
-    /** The value of a stop counts the server's recent lives. */
+    /** The value of a stop counts the server's recent lives. Those that are too short for a sample show in its log. */
     private Optional<Clause> restarts() {
-        return Optional.of(fault.proof())
-                .filter(stop -> stop.is(Kind.STOPPED, Kind.CLOSED) && stop.value() > 1)
-                .map(stop -> new Clause(
-                        stop,
-                        stop.value() > CauseThresholds.RESTARTS_MIN ? "it keeps restarting" : "it had just restarted"));
+        Observation stop = fault.proof();
+        boolean logsOn = stop.is(Kind.STOPPED)
+                && words().filter(said -> said.value() > CauseThresholds.RESTARTS_MIN
+                                && said.lastMillis() - stop.onsetMillis() > CauseThresholds.QUIET_MILLIS)
+                        .isPresent();
+        if (logsOn || (stop.is(Kind.STOPPED, Kind.CLOSED) && stop.value() > CauseThresholds.RESTARTS_MIN)) {
+            return Optional.of(new Clause(stop, "it keeps restarting"));
+        }
+        return Optional.of(new Clause(stop, "it had just restarted"))
+                .filter(once -> stop.is(Kind.STOPPED, Kind.CLOSED) && stop.value() > 1);
     }
 
     private String condition() {
@@ -319,8 +324,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                 && (fault.is(Mechanism.LIMIT, Mechanism.CHANGED)
                         || (fault.is(Mechanism.FAILING) && change.pointsAt().isEmpty())
                         || scene.isNamedBy(fault.culprit(), change)
-                        || scene.inquiry.onsetMillis() - change.onsetMillis()
-                                <= CauseThresholds.RECENT_RELEASE_NANOS / 1_000_000);
+                        || scene.isShortlyBefore(change));
     }
 
     /** Such as "shop 2.1 was deployed, 12m before the trouble". */

@@ -59,7 +59,7 @@ final class Reasoning {
                 .limit(LISTED_MAX)
                 .forEach(reasoning::addUnseen);
         if (suspect.getChangesCount() == 0) {
-            addChanges(suspect, culprits, winner.path(), scene);
+            addChanges(suspect, culprits, winner, scene);
         }
         return suspect;
     }
@@ -83,15 +83,14 @@ final class Reasoning {
                 : Optional.of("no log line of " + entity.label() + " has been read");
     }
 
-    /** The culprit's last change of the day, and the recent ones of its victims. */
-    private static void addChanges(
-            CauseSuspect.Builder suspect, List<Entity> culprits, List<Entity> path, Scene scene) {
-
+    /** The culprit's last change of the day, and the recent ones of its victims. Once the cause is certain, those must be closer. */
+    private static void addChanges(CauseSuspect.Builder suspect, List<Entity> culprits, Fault fault, Scene scene) {
         Stream.concat(
                         culprits.stream().flatMap(each -> scene.lastChange(each).stream()),
-                        path.stream()
+                        fault.path().stream()
                                 .flatMap(each -> scene.lastChange(each).stream())
-                                .filter(scene::isRecent))
+                                .filter(fault.convinces() ? scene::isShortlyBefore : scene::isRecent))
+                .filter(change -> !Clause.isUnrelatedChange(change, fault, scene))
                 .distinct()
                 .limit(LISTED_MAX)
                 .sorted(Comparator.comparingLong(change -> -change.onsetMillis()))

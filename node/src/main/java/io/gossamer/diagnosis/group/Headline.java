@@ -37,12 +37,13 @@ final class Headline {
         boolean restated = suspect.getLossSubject().equals(suspect.getSubject()) && !cause.equals(description);
         return change(suspect)
                 .map(change -> loss + " since " + change)
-                .orElse(
-                        restated
-                                ? loss
-                                : loss + ": "
-                                        + Phrases.shorten(
-                                                cause, Math.max(LENGTH_MAX / 3, LENGTH_MAX - loss.length() - 2)));
+                .orElseGet(() -> restated ? loss : join(loss, cause));
+    }
+
+    /** A long loss is left to the summary if the cause would break off before its reason. */
+    private static String join(String loss, String cause) {
+        String fitted = Phrases.shorten(cause, Math.max(LENGTH_MAX / 3, LENGTH_MAX - loss.length() - 2));
+        return fitted.endsWith("…") && loss.length() > LENGTH_MAX / 2 ? cause : loss + ": " + fitted;
     }
 
     /** The release or flag that set the trouble off. */

@@ -163,7 +163,10 @@ final class IncidentAlerts {
                 .filter(symptom -> Impact.staysCritical(symptom)
                         || (suspect.getSymptom().equals("errors")
                                 && (outdated || symptom.subject().equals(suspect.getLossSubject()))))
-                .max(Comparator.comparingDouble(Impact::loss)
+                // What a site's users lose says more than the calls behind it do.
+                .max(Comparator.comparing((Symptom symptom) -> Impact.staysCritical(symptom)
+                                && symptom.details().getLostCalls().isEmpty())
+                        .thenComparingDouble(Impact::loss)
                         .thenComparing(symptom -> symptom.subject().equals(suspect.getLossSubject())))
                 .map(symptom -> Phrases.summarise(suspect.toBuilder()
                                 .setLoss(Phrases.loss(symptom))

@@ -3,6 +3,7 @@ package io.gossamer.alerting.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.alerting.match.Matchers;
+import io.gossamer.alerting.paging.Announcements;
 import io.gossamer.alerting.paging.PagingLimits;
 import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.paging.Victim;
@@ -391,6 +392,34 @@ class PagingTest {
         assertThat(receivers(CAUSE)).filteredOn("ops"::equals).hasSize(2);
         assertThat(alert(CAUSE).getLateFailuresList()).hasSize(1);
         assertThat(receivers(SYMPTOM)).containsExactly("log");
+    }
+
+    @Test
+    void aLateFailureJoinsAnUpdateThatStillWaitsInItsGroup() {
+        detections.put(
+                "wiki",
+                new Detection(new Finding(SYMPTOM, "wiki", "wiki", "bad", Map.of("team", "shop"), List.of()), true));
+        detect(CAUSE, "shop", true);
+        detect(SYMPTOM, "shop", true);
+        run(1);
+        String blog = CausePlan.trouble(SYMPTOM, SYMPTOM);
+        String wiki = CausePlan.trouble(SYMPTOM, "wiki");
+        plan(Set.of(), Map.of(blog, alert(CAUSE).getId(), wiki, alert(CAUSE).getId()));
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        reportLateFailure();
+        run(35);
+        victims = Map.of(blog, victims.get(blog), wiki, new Victim("wiki", "wiki fails", second * SECOND, true));
+        run(5);
+        NotificationRecord update = Outbox.last(alert(CAUSE).toBuilder(), "shop", Outbox.FIRING);
+        assertThat(Announcements.news(alert(CAUSE), update)).containsExactly("blog fails", "wiki fails");
+
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        run(200);
+        assertThat(receivers(CAUSE)).filteredOn("shop"::equals).hasSize(2);
+        assertThat(state.view().open(SYMPTOM, "wiki").orElseThrow().getNotificationsList())
+                .map(NotificationRecord::getReceiver)
+                .containsExactly("log");
     }
 
     @Test

@@ -32,6 +32,9 @@ class HeadlineTest {
             network | errors | the path | 96% of calls from sensors to Mosquitto are lost \
             | the path to port 1883 of Mosquitto on db1 is blocked: it listens, but connections from sensors on app1 get no reply \
             | 96% of calls from sensors to Mosquitto are lost: the path to port 1883 of Mosquitto on db1 is blocked
+            program | absence | renderer on h2 | user invoices on billing-2 makes 88% fewer calls to tax-gateway.corp.test \
+            | renderer on billing-2 has stopped after saying "ModuleNotFoundError: No module named 'qrbill'" \
+            | renderer on billing-2 has stopped after saying "ModuleNotFoundError: No module named 'qrbill'"
             unknown | latency | storefront | 9% of requests to storefront are slow \
             | 25.6% of 219 requests to storefront were slow; cause unclear; most likely catalog \
             | 9% of requests to storefront are slow; cause unclear
@@ -40,7 +43,7 @@ class HeadlineTest {
             String kind, String symptom, String subject, String loss, String description, String headline) {
         CauseSuspect suspect = Headline.addTo(CauseSuspect.newBuilder()
                 .setKind(kind)
-                .setMechanism(description.contains("blocked") ? "blocked" : "")
+                .setMechanism(description.contains("blocked") ? "blocked" : kind.equals("program") ? "stopped" : "")
                 .setSymptom(symptom)
                 .setSubject(subject)
                 .setLoss(loss)

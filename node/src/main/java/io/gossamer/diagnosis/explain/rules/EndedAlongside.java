@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.topology.Entity;
+import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Topology;
 import io.gossamer.topology.WorkloadName;
@@ -40,6 +41,7 @@ final class EndedAlongside implements Review {
                 .flatMap(seen -> scene.outage(seen.entity()).stream())
                 .filter(ended -> ended.proof().onsetMillis() <= scene.complaint.onsetMillis()
                         && !fault.path().contains(ended.culprit())
+                        && !mayBeJob(ended, scene)
                         && isNear(ended.culprit(), fault, reach, topology))
                 // A port whose program is unknown ends together with that program.
                 .min(Comparator.comparing(
@@ -50,6 +52,16 @@ final class EndedAlongside implements Review {
                         fault.convinces() && !fault.is(Mechanism.ERROR)
                                 ? fault.support().proof()
                                 : Proof.TIMING))));
+    }
+
+    /** A client without a port or a log may simply have finished. */
+    private static boolean mayBeJob(Fault ended, Scene scene) {
+        Entity program = ended.culprit();
+        return ended.is(Mechanism.STOPPED)
+                && scene.topology.listenedOn(program).isEmpty()
+                && !scene.topology.isContainer(program)
+                && !scene.has(program, Kind.LOGS)
+                && scene.topology.about(program).stream().noneMatch(Observation::isMessage);
     }
 
     /** Instances of one name count as one program, so the end of one of them shows only as a port that closes. A deploy may move a port too. */

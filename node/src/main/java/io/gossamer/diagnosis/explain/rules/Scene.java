@@ -246,6 +246,11 @@ public final class Scene {
         return inquiry.onsetMillis() - observation.onsetMillis() <= CauseThresholds.CHANGE_NANOS / 1_000_000;
     }
 
+    /** Whether it came so shortly before the trouble that it is worth naming beside another reason. */
+    public boolean isShortlyBefore(Observation observation) {
+        return inquiry.onsetMillis() - observation.onsetMillis() <= CauseThresholds.RECENT_RELEASE_NANOS / 1_000_000;
+    }
+
     /** A message must recur at its own pace. Servers say only once that all their workers are busy. */
     private boolean goesOn(Observation seen) {
         long lastedMillis = seen.lastMillis() - seen.onsetMillis();
