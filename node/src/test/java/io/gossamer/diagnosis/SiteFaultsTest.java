@@ -152,7 +152,7 @@ class SiteFaultsTest {
                 Origin.of(program),
                 LogRecord.newBuilder()
                         .setTimeUnixNano(clock.wallNanos())
-                        .setSeverityText("error")
+                        .setSeverityText(line.startsWith("INFO ") ? "info" : "error")
                         .setBody(AnyValue.newBuilder().setStringValue(line))
                         .build());
     }
@@ -483,6 +483,14 @@ class SiteFaultsTest {
                 .map(CauseSuspect::getDescription)
                 .containsExactly(
                         "cart on n1 has stopped after saying \"ImportError: no module named qrbill\"; it keeps restarting");
+    }
+
+    @Test
+    void aTracebackCountsEvenIfItHasJoinedARoutineLine() throws Exception {
+        assertCause(
+                HEALTHY,
+                "INFO starting\nTraceback (most recent call last):\n  File \"cart.py\", line 3\nKeyError: 'width'",
+                "cart on n1 says \"KeyError: 'width'\"");
     }
 
     @Test

@@ -167,7 +167,7 @@ public final class LogSource implements Source {
                     && !isDaemon(owner)
                     && now - SkewedLogs.countedNanos(entry) / 1_000_000 < AGE_MILLIS_MAX) {
                 notices.addLine(owner, entry.log().getBody().getStringValue(), now);
-                int severity = entry.severity();
+                int severity = severityOf(entry);
                 if ((severity == 0 || severity >= Templates.WARNING || reportsCrash(entry))
                         && linesInSecond.size() < PROGRAMS_MAX
                         && linesInSecond.merge(new Budget(owner, severity >= Templates.ERROR), 1, Integer::sum)
@@ -193,6 +193,15 @@ public final class LogSource implements Source {
         return ofLocalFile ? tag : entry.service();
     }
 
+    /** The traceback of an uncaught exception has no level, and joins whichever routine line came before it. */
+    private static int severityOf(LogEntry entry) {
+        return entry.severity() > 0
+                        && entry.severity() < Templates.WARNING
+                        && entry.log().getBody().getStringValue().contains("\nTraceback (most recent call last):")
+                ? Templates.ERROR
+                : entry.severity();
+    }
+
     /** Apache and PostgreSQL log the crash of a worker at the level of routine messages. */
     private static boolean reportsCrash(LogEntry entry) {
         String body = entry.log().getBody().getStringValue();
@@ -207,7 +216,7 @@ public final class LogSource implements Source {
                 .orElse("");
         String body = Attributes.text(entry.log().getBody());
         ErrorMessage message = new ErrorMessage(body.contains(detail) ? body : body + ": " + detail, withoutHeader);
-        message.kind(entry.severity()).ifPresent(kind -> {
+        message.kind(severityOf(entry)).ifPresent(kind -> {
             Key key = new Key(
                     message.author(Entity.instance(node, owner)),
                     kind,

@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.source;
 
+import io.gossamer.inventory.LocalCallers;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
@@ -71,7 +72,7 @@ public final class SocketSource implements Source {
     /** When each last held, the longest ago first. */
     private final Map<Relation, Long> relations = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** For each listener on a random port, when its program started, or else when it was first seen. */
+    /** For each listener on a random port, when its program started, or else when it was first seen. One without an owner must be seen in use. */
     private final Map<Relation, Long> randomPortsMillis = new HashMap<>();
 
     public SocketSource(String node) {
@@ -104,8 +105,13 @@ public final class SocketSource implements Source {
                 Relation listens = new Relation(entity, Edge.Kind.LISTENS_ON, endpoint(listener));
                 relations.put(listens, now);
                 if (listener.getPort() >= RANDOM_PORT_MIN) {
-                    randomPortsMillis.putIfAbsent(
-                            listens, instance.getStartedMillis() > 0 ? instance.getStartedMillis() : now);
+                    long usedMillis = !instance.getName().startsWith("port ") || hasKnownClient(listener, sample)
+                            ? now
+                            : Long.MAX_VALUE;
+                    randomPortsMillis.merge(
+                            listens,
+                            instance.getStartedMillis() > 0 ? instance.getStartedMillis() : usedMillis,
+                            Math::min);
                 }
             }
         }
@@ -119,6 +125,15 @@ public final class SocketSource implements Source {
                 .values()
                 .removeIf(millis -> relations.size() > EDGES_MAX || now - millis > EDGE_MILLIS || millis > now);
         randomPortsMillis.keySet().retainAll(relations.keySet());
+    }
+
+    /** The process that trains this daemon's class archive is hidden, and only talks to itself. */
+    private static boolean hasKnownClient(SocketSample.Listener listener, SocketSample sample) {
+        return (!listener.getMainClient().isEmpty() && !HostDirectory.isLocal(listener.getMainClient()))
+                || sample.getFlowsList().stream()
+                        .anyMatch(flow -> flow.getPort() == listener.getPort()
+                                && flow.getCallersCount() > 0
+                                && !flow.getCallersList().contains(LocalCallers.DAEMON));
     }
 
     /**

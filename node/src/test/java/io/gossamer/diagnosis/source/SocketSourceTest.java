@@ -106,6 +106,23 @@ class SocketSourceTest {
         assertThat(stopped(after(sample.build(), servers(605_000)))).hasSize(stops);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', '', 0", "127.0.0.1, '', 0", "127.0.0.1, gossamer, 0", "127.0.0.1, nginx, 1", "10.0.0.9, '', 1"})
+    void aRandomPortWithoutAnOwnerIsAServerOnlyIfSomebodyUsesIt(String client, String caller, int stops) {
+        SocketSample.Builder sample = servers(10_000, "port 42111@127.0.0.1").toBuilder();
+        sample.getInstancesBuilder(0)
+                .clearStartedMillis()
+                .getListenersBuilder(0)
+                .setPort(42111)
+                .setMainClient(client);
+        sample.addFlowsBuilder()
+                .setAddress("127.0.0.1")
+                .setPort(42111)
+                .addAllCallers(caller.isEmpty() ? List.of() : List.of(caller));
+        assertThat(stopped(after(sample.build(), sample.setAtMillis(590_000).build(), servers(605_000))))
+                .hasSize(stops);
+    }
+
     @Test
     void aRenamedProgramStopsUnderItsLatestName() {
         assertThat(stopped(after(servers(10_000, "java@::"), servers(20_000, "orders@::"), servers(605_000))))
