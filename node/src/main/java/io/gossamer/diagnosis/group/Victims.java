@@ -105,10 +105,14 @@ final class Victims {
                         Stream.of(lead.getSubject(), Announcements.describesCause(lead) ? cause.getSubject() : ""),
                         cause.getChainList().stream().map(CauseSuspect.Step::getTo))
                 .anyMatch(name -> name.equals(program) || name.startsWith(program + " on "));
+        // That a program logs errors does not say that its requests fail, so it must not stand for a later failure of
+        // those.
+        boolean named = lead.getLateFailuresList().stream()
+                .anyMatch(entry -> entry.getVictim().equals(program));
         return mentioned || lead.hasClearSince()
                 ? Optional.empty()
                 : Optional.of(new Victim(
-                        program,
+                        named ? program : "log of " + program,
                         Phrases.shorten(flood.getSummary(), Announcements.TEXT_LENGTH_MAX),
                         flood.getPendingAt().getStateNanos(),
                         false));

@@ -21,4 +21,18 @@ class VictimsTest {
                 .hasSizeLessThanOrEqualTo(Announcements.TEXT_LENGTH_MAX)
                 .endsWith("\"");
     }
+
+    @Test
+    void aFloodDoesNotStandForALaterFailureOfItsProgramButIsNoNewsAfterOne() {
+        AlertRecord flood = AlertRecord.newBuilder()
+                .setRule("error_flood")
+                .putLabels("program", "ledger")
+                .putLabels("service", "ledger")
+                .build();
+        AlertRecord.Builder lead = AlertRecord.newBuilder();
+        assertThat(Victims.ofFlood(flood, lead.build()).orElseThrow().name()).isEqualTo("log of ledger");
+
+        lead.addLateFailuresBuilder().setVictim("ledger");
+        assertThat(Victims.ofFlood(flood, lead.build()).orElseThrow().name()).isEqualTo("ledger");
+    }
 }
