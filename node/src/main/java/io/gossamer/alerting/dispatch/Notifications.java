@@ -56,7 +56,8 @@ final class Notifications {
                     .setSummary(
                             record.getSequence() == 1
                                     ? summary(alert).replaceFirst("\\.$", "") + "; " + victims
-                                    : "Now " + victims + ". " + summary(alert));
+                                    : (Announcements.isFresh(alert, record) ? "Now " : "Also, ") + victims + ". "
+                                            + summary(alert));
         }
         if (!alert.hasAcknowledged()) {
             notification.addAllEscalatedFrom(record.getEscalatedFromList());

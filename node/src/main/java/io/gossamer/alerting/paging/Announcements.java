@@ -11,6 +11,7 @@ import io.gossamer.text.Severities;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -81,6 +82,9 @@ public final class Announcements {
         if (find(speaker, alertId, victim).isEmpty()) {
             speaker.addLateFailuresBuilder()
                     .setVictim(victim.name())
+                    .setEarlier(!victim.usersAffected()
+                            || messages(speaker)
+                                    .anyMatch(sent -> sent.getQueuedAt().getStateNanos() > victim.onsetNanos()))
                     .setAddedStateNanos(isUnsent(speaker) ? 0 : nextMessageNanos(speaker, nowNanos));
         }
         speaker.getLateFailuresBuilderList().stream()
@@ -97,17 +101,39 @@ public final class Announcements {
                 .forEach(entry -> entry.setText(Escape.truncate(victim.text(), TEXT_LENGTH_MAX)));
     }
 
+    /** A victim may recover before its update is written. If it fails again after that, it is announced again. */
+    public static void noteRecoveries(AlertRecord.Builder speaker, Predicate<LateFailure> recovered, long nowNanos) {
+        for (int i = 0; i < speaker.getLateFailuresCount(); i++) {
+            LateFailure entry = speaker.getLateFailures(i);
+            if (entry.getEnded() && !recovered.test(entry)) {
+                speaker.getLateFailuresBuilder(i).clearEnded().setAddedStateNanos(nextMessageNanos(speaker, nowNanos));
+            } else if (entry.getAddedStateNanos() > 0 && isUnwritten(entry, speaker) && recovered.test(entry)) {
+                speaker.getLateFailuresBuilder(i).setEnded(true);
+            }
+        }
+    }
+
+    /** Whether no receiver can have got it yet. */
+    private static boolean isUnwritten(LateFailure entry, AlertRecordOrBuilder speaker) {
+        return messages(speaker)
+                .allMatch(record -> Paging.isWaitingInGroup(record)
+                        || record.getQueuedAt().getStateNanos() < entry.getAddedStateNanos());
+    }
+
+    private static Stream<NotificationRecord> messages(AlertRecordOrBuilder speaker) {
+        return speaker.getNotificationsList().stream()
+                .filter(record -> !record.getReceiver().equals(Paging.LOG));
+    }
+
     /** A receiver without a route has no group wait, so its message may be on its way as soon as it is queued. */
     private static boolean isUnsent(AlertRecordOrBuilder speaker) {
-        return speaker.getNotificationsList().stream()
-                .allMatch(record -> record.getReceiver().equals(Paging.LOG) || Paging.isWaitingInGroup(record));
+        return messages(speaker).allMatch(Paging::isWaitingInGroup);
     }
 
     /** If an update waits in its group for every receiver, it will name a new victim too, and no further one is needed. */
     private static long nextMessageNanos(AlertRecordOrBuilder speaker, long nowNanos) {
-        Map<Boolean, List<NotificationRecord>> byWaiting = speaker.getNotificationsList().stream()
-                .filter(record -> !record.getReceiver().equals(Paging.LOG))
-                .collect(Collectors.partitioningBy(Paging::isWaitingInGroup));
+        Map<Boolean, List<NotificationRecord>> byWaiting =
+                messages(speaker).collect(Collectors.partitioningBy(Paging::isWaitingInGroup));
         List<NotificationRecord> waiting = byWaiting.getOrDefault(true, List.of());
         long queuedNanos = waiting.stream()
                 .mapToLong(record -> record.getQueuedAt().getStateNanos())
@@ -128,6 +154,17 @@ public final class Announcements {
 
     /** What a message has to announce: all that its receiver has not been sent at this severity. */
     public static List<String> news(AlertRecord speaker, NotificationRecord message) {
+        return unsent(speaker, message)
+                .map(entry -> entry.getText() + (entry.getEnded() ? " (this has ended)" : ""))
+                .toList();
+    }
+
+    /** Whether all of a message's news began after the previous message, and goes on. */
+    public static boolean isFresh(AlertRecord speaker, NotificationRecord message) {
+        return unsent(speaker, message).noneMatch(entry -> entry.getEarlier() || entry.getEnded());
+    }
+
+    private static Stream<LateFailure> unsent(AlertRecord speaker, NotificationRecord message) {
         long toldNanos = speaker.getNotificationsList().stream()
                 .filter(each -> each.getReceiver().equals(message.getReceiver())
                         && each.getSequence() < message.getSequence()
@@ -140,8 +177,6 @@ public final class Announcements {
                 .filter(entry -> message.getTransition().equals(Paging.FIRING)
                         && entry.getAddedStateNanos() > toldNanos
                         && !entry.getText().isEmpty()
-                        && (entry.getAddedStateNanos() > 0 || !namedBy(speaker).contains(entry.getVictim())))
-                .map(LateFailure::getText)
-                .toList();
+                        && (entry.getAddedStateNanos() > 0 || !namedBy(speaker).contains(entry.getVictim())));
     }
 }

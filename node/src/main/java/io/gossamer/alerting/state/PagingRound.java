@@ -9,6 +9,7 @@ import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.paging.Victim;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.LateFailure;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.PagingDecision;
 import io.gossamer.proto.StateMoment;
@@ -88,6 +89,9 @@ final class PagingRound implements Paging.Context {
         });
         if (leader) {
             outcomes.forEach((id, own) -> announce(entry(id).alert(), own, results));
+            results.values().stream()
+                    .filter(Paging::isDue)
+                    .forEach(result -> Announcements.noteRecoveries(result, this::hasRecovered, now.getStateNanos()));
         }
         results.forEach((id, result) -> {
             Map<String, Outcome> own = outcomes.get(id);
@@ -155,6 +159,16 @@ final class PagingRound implements Paging.Context {
                 }
             }
         }
+    }
+
+    /** A site may have several alerts, of which only the first has an entry. */
+    private boolean hasRecovered(LateFailure failure) {
+        return find(failure.getAlertId()).map(Paging::hasEnded).orElse(true)
+                && entries.values().stream()
+                        .map(Entry::alert)
+                        .filter(alert -> !Paging.hasEnded(alert))
+                        .flatMap(alert -> victim(alert).stream())
+                        .noneMatch(victim -> victim.name().equals(failure.getVictim()));
     }
 
     private void record(AlertRecord.Builder alert, Map<String, Outcome> outcomes) {

@@ -42,7 +42,7 @@ final class IncidentModel {
 
     static String headline(AlertNotification alert) {
         if (announcesFailures(alert)) {
-            return "Now " + alert.getLateFailures(0)
+            return "Also: " + alert.getLateFailures(0)
                     + (alert.getLateFailuresCount() > 1 ? ", among other failures" : "");
         }
         if (leadsIncident(alert)) {

@@ -59,6 +59,23 @@ class NotificationsTest {
     }
 
     @Test
+    void anUpdateDoesNotSayNowOfWhatBeganWithTheOutage() {
+        AlertRecord.Builder alert =
+                AlertRecord.newBuilder().setRule("root_cause").setSummary("Redis has stopped.");
+        alert.addLateFailuresBuilder()
+                .setText("wiki is failing")
+                .setAddedStateNanos(5)
+                .setEarlier(true);
+        NotificationRecord second = NotificationRecord.newBuilder()
+                .setSequence(2)
+                .setTransition("firing")
+                .build();
+
+        assertThat(Notifications.of(alert.build(), second, "", "").getSummary())
+                .isEqualTo("Also, wiki is failing. Redis has stopped.");
+    }
+
+    @Test
     void aFirstMessageBeginsWithItsCause() {
         AlertRecord.Builder alert =
                 AlertRecord.newBuilder().setRule("root_cause").setSummary("Redis has stopped.");

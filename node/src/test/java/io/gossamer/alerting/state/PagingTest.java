@@ -391,6 +391,7 @@ class PagingTest {
         run(35);
         assertThat(receivers(CAUSE)).filteredOn("ops"::equals).hasSize(2);
         assertThat(alert(CAUSE).getLateFailuresList()).hasSize(1);
+        assertThat(Announcements.isFresh(alert(CAUSE), latestMessage())).isTrue();
         assertThat(receivers(SYMPTOM)).containsExactly("log");
     }
 
@@ -420,6 +421,43 @@ class PagingTest {
         assertThat(state.view().open(SYMPTOM, "wiki").orElseThrow().getNotificationsList())
                 .map(NotificationRecord::getReceiver)
                 .containsExactly("log");
+    }
+
+    @Test
+    void aVictimThatRecoversBeforeItsUpdateIsSaidToHaveAndIsAnnouncedAgainIfItReturns() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        reportLateFailure();
+        run(2);
+        Detection failing = detections.remove(SYMPTOM);
+        run(35);
+        assertThat(latestNews()).containsExactly("blog fails (this has ended)");
+
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        detections.put(SYMPTOM, failing);
+        run(50);
+        assertThat(receivers(CAUSE)).filteredOn("ops"::equals).hasSize(3);
+        assertThat(latestNews()).containsExactly("blog fails");
+    }
+
+    @Test
+    void onlyASiteThatFailsAfterThePageIsFreshNews() {
+        linkedPair("infra");
+        run(20);
+        settleCause(NotificationState.NOTIFICATION_SENT);
+        victims = Map.of(CausePlan.trouble(SYMPTOM, SYMPTOM), new Victim("blog", "blog fails", 0, true));
+        run(35);
+        assertThat(latestNews()).containsExactly("blog fails");
+        assertThat(Announcements.isFresh(alert(CAUSE), latestMessage())).isFalse();
+    }
+
+    private NotificationRecord latestMessage() {
+        return Outbox.last(alert(CAUSE).toBuilder(), "ops", Outbox.FIRING);
+    }
+
+    private List<String> latestNews() {
+        return Announcements.news(alert(CAUSE), latestMessage());
     }
 
     @Test
