@@ -5,6 +5,7 @@ import io.gossamer.diagnosis.explain.rules.Fault;
 import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.diagnosis.explain.rules.Scene;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.services.calls.CallJudge;
 import io.gossamer.text.Durations;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
@@ -106,14 +107,19 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
         return new Clause(fact, fact.quotation());
     }
 
-    /** The value of a stop counts the server's recent lives. Those that are too short for a sample show in its log. */
+    /** The value of a stop counts the server's recent lives. Those that are too short for a sample show in its log or its calls. */
     private Optional<Clause> restarts() {
         Observation stop = fault.proof();
         boolean logsOn = stop.is(Kind.STOPPED)
                 && words().filter(said -> said.value() > CauseThresholds.RESTARTS_MIN
                                 && said.lastMillis() - stop.onsetMillis() > CauseThresholds.QUIET_MILLIS)
                         .isPresent();
-        if (logsOn || (stop.is(Kind.STOPPED, Kind.CLOSED) && stop.value() > CauseThresholds.RESTARTS_MIN)) {
+        boolean reconnects = stop.is(Kind.STOPPED)
+                && scene.all(fault.culprit(), Kind.CALLS_STOPPED)
+                        .anyMatch(calls -> calls.quotation().startsWith(CallJudge.RECONNECTS));
+        if (logsOn
+                || reconnects
+                || (stop.is(Kind.STOPPED, Kind.CLOSED) && stop.value() > CauseThresholds.RESTARTS_MIN)) {
             return Optional.of(new Clause(stop, "it keeps restarting"));
         }
         return Optional.of(new Clause(stop, "it had just restarted"))
@@ -132,8 +138,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case LOST -> subject + " is unreachable";
             case STOPPED ->
                 subject + " has stopped"
-                        + words().filter(last ->
-                                        proof.onsetMillis() - last.lastMillis() < CauseThresholds.AFTERMATH_MILLIS)
+                        + words().filter(last -> proof.onsetMillis() - last.lastMillis() < CauseThresholds.QUIET_MILLIS)
                                 .map(last -> " after saying " + quote(last))
                                 .orElse("");
             case BLOCKED ->
@@ -445,7 +450,8 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case SAMPLED -> "the connections of " + name + " were sampled";
             case STOPPED ->
                 name
-                        + (scene.topology.listenedOn(seen.entity()).isEmpty() ? " last ran" : " last listened")
+                        + " was last seen "
+                        + (scene.topology.listenedOn(seen.entity()).isEmpty() ? "running" : "listening")
                         + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));
             case CLOSED ->
                 seen.quotation().isEmpty()

@@ -63,7 +63,7 @@ final class IncidentAlerts {
         if (!incident.isOwn()) {
             AlertRecord lead = incident.lead.orElseThrow();
             incident.cause
-                    .filter(cause -> !SymptomGroups.isAftermath(cause, lead))
+                    .filter(cause -> !SymptomGroups.isAftermath(cause, lead) && !Updates.blamesRepair(cause, lead))
                     .ifPresent(cause -> diagnoses.put(CausePlan.trouble(lead), cause.suspect()));
             String severity = severity(incident, List.of(), 0);
             if (!lead.hasClearSince() && !Severities.isAtLeast(lead.getSeverity(), severity)) {

@@ -46,6 +46,14 @@ final class Updates {
                 : found;
     }
 
+    /** Whether it blames a restart or a change for trouble that already had its reason. */
+    static boolean blamesRepair(Cause cause, AlertRecord lead) {
+        return Mechanism.of(cause.suspect())
+                        .filter(now -> now == Mechanism.RESTARTED || now == Mechanism.CHANGED)
+                        .isPresent()
+                && cause.mayFollow(lead.getCause());
+    }
+
     /** While a fault is repaired, its effects outlast its proof: names do not resolve yet, and callers still log errors. */
     private static boolean isWeaker(CauseSuspect found, CauseSuspect before) {
         return Mechanism.of(found)

@@ -225,6 +225,7 @@ public final class CallSource implements Source {
                                 .measuring(
                                         calls.habit().recentPerSecond(),
                                         calls.habit().usualPerSecond())
+                                .quoting(stop.reason())
                                 .pointingAt(call.callee()),
                         CallJudge.nameOf(calls.caller()),
                         WINDOWS_MIN,

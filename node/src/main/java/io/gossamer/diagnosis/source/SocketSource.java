@@ -127,7 +127,7 @@ public final class SocketSource implements Source {
         randomPortsMillis.keySet().retainAll(relations.keySet());
     }
 
-    /** The process that trains this daemon's class archive is hidden, and only talks to itself. */
+    /** A process that this daemon cannot look into, such as root's writer of a class archive, may only talk to itself. */
     private static boolean hasKnownClient(SocketSample.Listener listener, SocketSample sample) {
         return (!listener.getMainClient().isEmpty() && !HostDirectory.isLocal(listener.getMainClient()))
                 || sample.getFlowsList().stream()

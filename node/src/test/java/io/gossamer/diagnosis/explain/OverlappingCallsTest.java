@@ -183,6 +183,30 @@ class OverlappingCallsTest {
     }
 
     @Test
+    void aWorkerThatIsGoneButKeepsReconnectingIsRestarting() {
+        facts.add(seen(CARTS, Kind.STOPPED).measuring(0, 0));
+        facts.add(seen(CARTS, Kind.CALLS_STOPPED)
+                .quoting("keeps reconnecting to Redis")
+                .pointingAt(TO_CACHE));
+        facts.add(Entity.service("carts"), Edge.Kind.MEASURED_AT, CARTS, NOW);
+        complaints.add(new Complaint("carts", ServiceId.of("carts"), Entity.service("carts"), ONSET, "absence", 1, ""));
+
+        assertThat(causesOf("carts")).containsExactly("carts on h1 has stopped; it keeps restarting");
+    }
+
+    @Test
+    void aStoppedProgramIsNotQuotedWithAnErrorThatItOutlived() {
+        facts.add(seen(CARTS, Kind.STOPPED).measuring(0, 0));
+        facts.add(Observation.of(CARTS, Kind.ERROR, ONSET - 80_000, ONSET - 20_000)
+                .measuring(50, 0)
+                .quoting("cannot save the cart"));
+        facts.add(Entity.service("carts"), Edge.Kind.MEASURED_AT, CARTS, NOW);
+        complaints.add(new Complaint("carts", ServiceId.of("carts"), Entity.service("carts"), ONSET, "absence", 1, ""));
+
+        assertThat(causesOf("carts")).containsExactly("carts on h1 has stopped");
+    }
+
+    @Test
     void aProbeTellsWhyTheConnectionsOfOtherClientsEndEarly() {
         facts.add(seen(ORDERS, Kind.REJECTED).quoting("gets no further").pointingAt(TO_DB));
         facts.add(Entity.service("PostgreSQL"), Edge.Kind.MEASURED_AT, ORDERS, NOW);

@@ -60,4 +60,14 @@ class UpdatesTest {
         assertThat(Updates.choose(found, AlertRecord.newBuilder().setCause(sent).build(), findings))
                 .isEqualTo(replaces ? found.suspect() : sent.build());
     }
+
+    @ParameterizedTest
+    @CsvSource({"frozen, restarted, true", "error, changed, true", "frozen, stopped, false", "'', restarted, false"})
+    void theRestartThatRepairsAFaultIsNotItsCause(String before, String mechanism, boolean repair) {
+        Cause found = Cause.harmless(suspect("db", mechanism).build(), ServiceId.of("shop"));
+        AlertRecord lead =
+                AlertRecord.newBuilder().setCause(suspect("db", before)).build();
+
+        assertThat(Updates.blamesRepair(found, lead)).isEqualTo(repair);
+    }
 }
