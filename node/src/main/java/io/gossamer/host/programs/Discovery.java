@@ -109,6 +109,9 @@ final class Discovery {
             table.refresh(full);
             group();
         }
+        if (unowned) {
+            host.hide(table.trainerSockets());
+        }
         boolean closed = full && fullScans++ % CLOSED_EVERY == 0;
         if (full || unowned || stalled.contains(host)) {
             SocketOwners owners = new SocketOwners(table, onHost);
@@ -226,6 +229,11 @@ final class Discovery {
     /** Attributes sockets of the host's own network, for one scan. */
     SocketOwners owners() {
         return new SocketOwners(table, onHost);
+    }
+
+    /** See {@link Network#hide}. */
+    boolean isHidden(TcpSocket connection) {
+        return host.isHidden(connection);
     }
 
     /** Takes the ports that the engine lists, because it may run no proxies. */

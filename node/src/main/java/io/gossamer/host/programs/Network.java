@@ -44,6 +44,9 @@ final class Network {
     /** Of listeners that have outlived their owner. */
     private final Map<Long, ProcessEntry> formerOwners = new HashMap<>();
 
+    /** By inode, the ports of the listeners that are left out. */
+    private final Map<Long, Integer> hidden = new HashMap<>();
+
     private Map<Long, Optional<ProcessEntry>> connectionOwners = new HashMap<>();
     private List<TcpSocket> listeners = List.of();
     private Map<Integer, PortUse> ports = Map.of();
@@ -64,11 +67,13 @@ final class Network {
         source.list(1 << TcpSocket.LISTEN, socket -> {
             if (found.size() < SocketLimits.LISTENERS_MAX
                     && !socket.local().equals(DockerPorts.NAME_SERVER)
-                    && inodes.add(socket.inode())) {
+                    && inodes.add(socket.inode())
+                    && !hidden.containsKey(socket.inode())) {
                 found.add(socket);
             }
         });
         listeners = found;
+        hidden.keySet().retainAll(inodes);
         listenerOwners.keySet().retainAll(inodes);
         listenerCandidates.keySet().retainAll(inodes);
         formerOwners.keySet().retainAll(inodes);
@@ -76,6 +81,23 @@ final class Network {
                 owner.filter(process -> process.gone).ifPresent(process -> formerOwners.put(inode, process)));
         listenerOwners.values().removeIf(owner -> owner.isPresent() && owner.get().gone);
         return listenerOwners.size() < found.size();
+    }
+
+    /** Leaves out the listeners among these sockets, and the connections to them, for as long as they are open. */
+    void hide(Set<Long> inodes) {
+        listeners.stream()
+                .filter(socket -> inodes.contains(socket.inode()))
+                .forEach(socket -> hidden.put(socket.inode(), socket.localPort()));
+        listeners = listeners.stream()
+                .filter(socket -> !hidden.containsKey(socket.inode()))
+                .toList();
+        listenerOwners.keySet().removeAll(hidden.keySet());
+    }
+
+    boolean isHidden(TcpSocket connection) {
+        return !hidden.isEmpty()
+                && connection.local().equals(connection.remote())
+                && (hidden.containsValue(connection.localPort()) || hidden.containsValue(connection.remotePort()));
     }
 
     /** @param retry also tries the listeners for which no owner was found before */
@@ -147,6 +169,9 @@ final class Network {
                 .distinct()
                 .toList();
         source.list(CONNECTED | (closed ? 1 << TcpSocket.TIME_WAIT : 0), socket -> {
+            if (isHidden(socket)) {
+                return;
+            }
             if (local.size() < 16) {
                 local.add(socket.local());
             }

@@ -25,6 +25,8 @@ final class ProcessEntry {
     boolean gone;
     /** A kernel thread, the writer of a class archive, or a process outside the control group that stands for this host. */
     boolean foreign;
+    /** Whether it writes a class archive. */
+    boolean trainer;
     /** Whether its command, user and group were read late enough to be final. */
     boolean settled;
     /** Whether it is a copy of its parent that has not executed a program of its own. */

@@ -25,6 +25,8 @@ final class ProcessTable {
     /** The start script marks the JVM that writes a class archive. It takes all idle CPU time, listens and ends, none of which is trouble. */
     private static final String TRAINER_OPTION = "\0-Dgossamer.trainer\0";
 
+    private static final int TRAINER_DESCRIPTORS_MAX = 2_000;
+
     static final int PROCESSES_MAX = 32_768;
     static final int TICKS_PER_SECOND = 100;
 
@@ -224,8 +226,9 @@ final class ProcessTable {
             process.published = process.command.equals(DockerPorts.PROXY)
                     ? DockerPorts.ofProxy(proc.text(process.pid + "/cmdline"))
                     : Optional.empty();
-            process.foreign = (arguments.contains(TRAINER_OPTION) && isTrusted(process))
-                    || (!hostGroup.isEmpty() && !Cgroups.isWithin(process.scope.path(), hostGroup));
+            process.trainer = arguments.contains(TRAINER_OPTION) && isTrusted(process);
+            process.foreign =
+                    process.trainer || (!hostGroup.isEmpty() && !Cgroups.isWithin(process.scope.path(), hostGroup));
         }
     }
 
@@ -367,6 +370,18 @@ final class ProcessTable {
             }
         }
         return new Sockets(inodes, count == names.length);
+    }
+
+    /** The inodes of the sockets that writers of class archives hold, as far as this user may list them. */
+    Set<Long> trainerSockets() {
+        Set<Long> inodes = new HashSet<>();
+        for (ProcessEntry process : processes.values()) {
+            Sockets held = process.trainer ? socketsOf(process, TRAINER_DESCRIPTORS_MAX) : null;
+            if (held != null) {
+                inodes.addAll(held.inodes());
+            }
+        }
+        return inodes;
     }
 
     /** Of the member that is closest to its limit. Before Linux 6.2, other users' descriptors cannot be counted. */

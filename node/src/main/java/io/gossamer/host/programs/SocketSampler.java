@@ -261,7 +261,9 @@ final class SocketSampler {
 
         void addConnection(TcpSocket socket) {
             sockets++;
-            if (ownPorts.contains(socket.localPort()) || ownPorts.contains(socket.remotePort())) {
+            if (ownPorts.contains(socket.localPort())
+                    || ownPorts.contains(socket.remotePort())
+                    || discovery.isHidden(socket)) {
                 return;
             }
             addresses.add(socket.local());

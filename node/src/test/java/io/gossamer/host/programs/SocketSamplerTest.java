@@ -104,13 +104,15 @@ class SocketSamplerTest {
         host.write("self/status", "Uid:\t100\t100\n");
         host.server(100, "java", 100, 43_519);
         host.write("100/cmdline", "java\0-Dgossamer.trainer\0-Xmx512m\0");
+        host.descriptors(100, 5_000, 2);
         host.server(200, "nginx", 200, 80);
         host.pass(20);
 
         assertThat(sample(host.sampler(Pods.NONE, limits), 0, 1, 0).getInstancesList())
                 .map(SocketSample.Instance::getName)
                 .contains("nginx")
-                .doesNotContain("java");
+                .doesNotContain("java", "port 43519");
+        assertThat(host.tracker.servers()).map(server -> server.name).containsExactly("nginx");
     }
 
     @Test
