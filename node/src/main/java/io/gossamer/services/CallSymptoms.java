@@ -185,7 +185,7 @@ final class CallSymptoms {
                                 : percent(worst.getLostOperationShare()) + " of " + worst.getLostOperation())
                         + calls + " are lost"
                 : !errors && worst.getHanging() > 0
-                        ? (pair.any(Calls::getOthersAnswered) ? "some" + calls : calls.strip()) + CausePlan.NO_ANSWER
+                        ? unanswered(pair, calls)
                         : percent(counts.share()) + " of" + calls + (errors ? " fail" : " are slow");
         String detail = errors
                 ? worst.getFailure().isEmpty() ? "" : ": it " + worst.getFailure()
@@ -218,6 +218,15 @@ final class CallSymptoms {
                                 part.bad() == 0 ? "its" + calls + " are well" : loss,
                                 List.of()))
                         .toList());
+    }
+
+    /** A proxy in front of a server that hangs answers with an error once it has given up. */
+    private static String unanswered(CallPair pair, String calls) {
+        boolean errorReplies =
+                pair.any(each -> each.getErrorReplies() && each.getCounts().getFailed() > 0);
+        return (pair.any(Calls::getOthersAnswered) ? "some" + calls : calls.strip())
+                + (errorReplies ? " fail or" : "")
+                + CausePlan.NO_ANSWER;
     }
 
     private static String percent(double share) {

@@ -187,6 +187,18 @@ class CallSymptomsTest {
     }
 
     @Test
+    void callsThatEndWithAnErrorAfterTheirWaitAreNotSaidToGetNoAnswerAtAll() throws Exception {
+        CalledSystem system = after(1, QUERIES)
+                .run(60, each -> each.pair("worker", "db").waits(20, 10).fails(ERROR, "502", "", "", 2));
+
+        assertThat(system.summaries())
+                .filteredOn(summary -> summary.contains("no answer"))
+                .singleElement()
+                .asString()
+                .startsWith("calls from worker to db fail or get no answer");
+    }
+
+    @Test
     void callersThatGiveUpAreTheSameTroubleAsTheHang() throws Exception {
         raises(
                 QUERIES,
@@ -646,6 +658,58 @@ class CallSymptomsTest {
                 system -> system.pair(OUTSIDE, "shop").protocol("http").calls("GET /", 5, 20),
                 120,
                 system -> system.pair(OUTSIDE, "shop").fails(ERROR, "501", "", "HEAD /*", 6));
+    }
+
+    @Test
+    void aScannersHandshakesDoNotReplaceAPlainRouteThatGoesQuiet() throws Exception {
+        Consumer<CalledSystem> home =
+                system -> system.pair(OUTSIDE, "shop").protocol("http").calls("GET /", 20, 20);
+        isQuiet(
+                home.andThen(system -> system.pair(OUTSIDE, "shop").calls("GET /chat", 2, 20)),
+                120,
+                home.andThen(system -> system.pair(OUTSIDE, "shop").fails(HANDSHAKE, 3)));
+    }
+
+    @Test
+    void errorsThatCeasedWhileUsersStayedAwayDoNotTieLaterOnesToThatDrop() throws Exception {
+        Consumer<CalledSystem> evening =
+                system -> system.pair(OUTSIDE, "nginx").protocol("tls").calls(4, 30);
+        Consumer<CalledSystem> scan = system -> system.pair(OUTSIDE, "nginx").fails(HANDSHAKE, 5);
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, VISITORS)
+                    .run(4, evening.andThen(scan))
+                    .run(120, evening)
+                    .run(60, evening.andThen(scan));
+            assertThat(system.summaries()).as("seed %d", seed).isEmpty();
+        }
+    }
+
+    @Test
+    void aRouteThatGoesQuietIsNotChargedWithTheErrorsOfOthers() throws Exception {
+        Consumer<CalledSystem> home =
+                system -> system.pair("proxy", "shop").protocol("http").calls("GET /", 100, 20);
+        isQuiet(
+                home.andThen(system -> system.pair("proxy", "shop").calls("GET /cart", 12, 20)),
+                120,
+                home.andThen(system -> system.pair("proxy", "shop")
+                        .calls("GET /cart", 3, 20)
+                        .fails(REJECTED, "404", "", "GET /cart", 0.2)
+                        .fails(REJECTED, "404", "", "GET /*", 8)));
+    }
+
+    @Test
+    void routesThatWereNewAtTheStartAreNotLostToAScanner() throws Exception {
+        Consumer<CalledSystem> home =
+                system -> system.pair(OUTSIDE, "shop").protocol("http").calls("GET /", 20, 20);
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = new CalledSystem(seed, Map.of())
+                    .run(10, home.andThen(each -> each.pair(OUTSIDE, "shop").calls("GET /*", 3, 20)));
+            for (int scan = 0; scan < 4; scan++) {
+                system.run(60, home).run(90, home.andThen(each -> each.pair(OUTSIDE, "shop")
+                        .fails(REJECTED, "404", "", "GET /*", 4)));
+            }
+            assertThat(system.summaries()).as("seed %d", seed).isEmpty();
+        }
     }
 
     @Test

@@ -180,7 +180,11 @@ final class PairBaseline {
         retries.add(
                 excess, closes.excess(Latencies.count(counts.getLives()), millis, 1), counts.getSucceeded(), millis);
         if (!window.getIncomplete()) {
-            successes.add(counts.getSucceeded(), millis, window.getWatchedShare(), !excess.isEmpty());
+            successes.add(
+                    counts.getSucceeded(),
+                    millis,
+                    window.getWatchedShare(),
+                    failures.displacing(CallJudge.isKnown(caller)));
             failures.addOperations(counts, millis, window.getWatchedShare());
             pushes.add(counts, millis);
         }
@@ -252,9 +256,7 @@ final class PairBaseline {
     JudgedCalls judge(CallWindow window, UsualDelays.Thresholds thresholds, boolean displaced) {
         boolean established = isEstablished();
         Failures failed = established || displaced
-                ? failures.judge(
-                        established && CallJudge.isKnown(caller),
-                        displaced || successes.areDisplacedBy(errorsPerSecond()))
+                ? failures.judge(established && CallJudge.isKnown(caller), displaced || successes.areDisplaced())
                 : Failures.NONE;
         boolean asks = successes.usualPerSecond() >= oneWay.usualPerSecond() / 2;
         Delays delayed = established && !isConsumer() && asks && !runs.hasJustBegun()

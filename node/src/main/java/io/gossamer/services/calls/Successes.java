@@ -16,11 +16,18 @@ final class Successes {
     /** A drop that ends within this time, without errors, shows how the traffic comes and goes. */
     private static final long ORDINARY_DROP_MILLIS_MAX = 60_000;
 
+    /** One error may cost all calls of a transaction, but is not taken to cost more than this. */
+    private static final double CALLS_PER_ERROR_MAX = 10;
+
+    /** Clients that lose this share may retry at any pace. */
+    private static final double NEARLY_ALL = 0.9;
+
     private static final double HABIT_MILLIS = 3_600_000;
 
     private double usualPerMilli;
     private double learnedMillis;
     private double recent;
+    private double recentErrors;
     private double recentMillis;
     private double watchedShare = 1;
     private double expectedSinceLast;
@@ -40,8 +47,9 @@ final class Successes {
     private long errorsForMillis;
     private long withoutErrorsMillis = CallLimits.TOGETHER_MILLIS;
 
-    /** @param errors whether the window has more errors than usual that may be this one's */
-    void add(double count, long millis, double watched, boolean errors) {
+    /** @param excess the window's errors beyond the usual that may be this one's */
+    void add(double count, long millis, double watched, int excess) {
+        boolean errors = excess > 0;
         if (errors && withoutErrorsMillis >= CallLimits.TOGETHER_MILLIS) {
             beforeErrorsPerMilli = recent / Math.max(1, recentMillis);
             errorsForMillis = 0;
@@ -50,6 +58,7 @@ final class Successes {
         withoutErrorsMillis = errors ? 0 : withoutErrorsMillis + millis;
         double fading = Math.exp(-millis / RECENT_MILLIS);
         recent = fading * recent + count;
+        recentErrors = fading * recentErrors + excess;
         recentMillis = fading * recentMillis + millis;
         watchedShare = watched;
         expectedSinceLast = count > 0 ? 0 : expectedSinceLast + watched * usualPerMilli * millis;
@@ -77,6 +86,15 @@ final class Successes {
         errorsAgeMillis = errors ? dropMillis : errorsAgeMillis;
         displaced |= dropMillis <= CallLimits.TOGETHER_MILLIS && errorsAgeMillis >= -CallLimits.TOGETHER_MILLIS / 3;
         displaced |= errors && hasVanishedWithErrors();
+        displaced &= !hasOutlastedErrors();
+    }
+
+    /** Errors that ceased while the drop went on were not its reason, and later ones did not begin with it. */
+    private boolean hasOutlastedErrors() {
+        double missed = watchedShare * lostShare() * usualPerMilli * Math.min(dropMillis, withoutErrorsMillis);
+        return withoutErrorsMillis >= CallLimits.TOGETHER_MILLIS
+                && lostShare() < NEARLY_ALL
+                && missed >= EXPECTED_MIN * CALLS_PER_ERROR_MAX;
     }
 
     /** Errors may also take the place of what an earlier drop had left. */
@@ -124,12 +142,13 @@ final class Successes {
     }
 
     /** Whether errors began when they were lost, and are about as many as are missing. */
-    boolean areDisplacedBy(double errorsPerSecond) {
+    boolean areDisplaced() {
         double missing = usualPerSecond() - recentPerSecond();
-        // Clients that lose everything may retry at any pace. One error may also cost all calls of a transaction.
+        double errorsPerSecond = 1e3 * recentErrors / RECENT_MILLIS;
         return areLost()
                 && displaced
                 && errorsPerSecond > 0
-                && (lostShare() >= 0.9 || (errorsPerSecond >= missing / 10 && errorsPerSecond <= 4 * missing));
+                && (lostShare() >= NEARLY_ALL
+                        || (errorsPerSecond >= missing / CALLS_PER_ERROR_MAX && errorsPerSecond <= 4 * missing));
     }
 }

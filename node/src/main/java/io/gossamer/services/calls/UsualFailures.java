@@ -4,6 +4,7 @@ import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallFailures.Kind;
 import io.gossamer.services.calls.JudgedCalls.Failures;
+import io.gossamer.text.Routes;
 import io.gossamer.topology.CallTotals;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Which of one pair's errors are failures. Some are if they are merely new. Others are what scanners, broken clients and duplicate keys
@@ -31,7 +33,8 @@ final class UsualFailures {
     /** Strangers get these for their probes. A known program gets them from a release that has dropped what it needs. */
     private static final List<String> NOT_IMPLEMENTED = List.of("501", "gRPC status UNIMPLEMENTED");
 
-    private record Reason(Kind kind, String code) {}
+    /** @param otherPaths keeps a scanner from using up the allowance of the known routes */
+    private record Reason(Kind kind, String code, boolean otherPaths) {}
 
     private final Map<Reason, Allowance> allowances = new HashMap<>();
     private final Map<String, Successes> operations = new HashMap<>();
@@ -68,6 +71,7 @@ final class UsualFailures {
         allowances.forEach((reason, allowance) -> usual.addFailuresBuilder()
                 .setKind(reason.kind())
                 .setCode(reason.code())
+                .setOperation(reason.otherPaths() ? Routes.OTHER_PATHS : "")
                 .setCount((int) Math.round(allowance.usualPerSecond() * seconds)));
         operations.forEach(
                 (name, successes) -> usual.putOperations(name, (int) Math.round(successes.usualPerSecond() * seconds)));
@@ -88,8 +92,19 @@ final class UsualFailures {
     }
 
     private Reason reasonOf(CallFailures failures) {
-        Reason own = new Reason(failures.getKind(), failures.getCode());
-        return allowances.size() < REASONS_MAX || allowances.containsKey(own) ? own : new Reason(own.kind(), "");
+        Reason own = new Reason(failures.getKind(), failures.getCode(), isOtherPaths(failures.getOperation()));
+        return allowances.size() < REASONS_MAX || allowances.containsKey(own) ? own : new Reason(own.kind(), "", false);
+    }
+
+    private static boolean isOtherPaths(String operation) {
+        return operation.endsWith(Routes.OTHER_PATHS);
+    }
+
+    /** Each new route counts as one of the other paths at first, which does not make those an operation that is in use. */
+    private boolean isUsual(String operation) {
+        Successes successes = operations.get(operation);
+        return successes != null
+                && (!isOtherPaths(operation) || successes.usualPerSecond() >= CallLimits.STEADY_PER_SECOND);
     }
 
     /** An error that is new has not occurred in all the time before. */
@@ -160,11 +175,23 @@ final class UsualFailures {
                 counts.getOperationsOrDefault(name, 0),
                 millis,
                 watchedShare,
-                excess.stream().anyMatch(each -> mayBeOf(each, name))));
+                countExcess(each -> mayBeOf(each, name))));
     }
 
+    /** How many of the present window's errors may have taken the place of a success. */
+    int displacing(boolean known) {
+        return countExcess(each -> known || !isStray(each));
+    }
+
+    private int countExcess(Predicate<CallFailures> counts) {
+        return excess.stream().filter(counts).mapToInt(CallFailures::getCount).sum();
+    }
+
+    /** Operations are read only outside TLS, so a failed handshake is of none. */
     private static boolean mayBeOf(CallFailures failures, String operation) {
-        return failures.getOperation().isEmpty() || failures.getOperation().equals(operation);
+        return failures.getOperation().isEmpty()
+                ? failures.getKind() != Kind.HANDSHAKE
+                : failures.getOperation().equals(operation);
     }
 
     double recentExcessPerSecond() {
@@ -178,10 +205,10 @@ final class UsualFailures {
      * @param displaced whether the errors have taken the place of the pair's successes
      */
     Failures judge(boolean known, boolean displaced) {
-        double perSecond = recentExcessPerSecond();
         Optional<Map.Entry<String, Successes>> lost = operations.entrySet().stream()
-                .filter(each -> each.getValue().lostShare() >= OPERATION_LOST_MIN
-                        && each.getValue().areDisplacedBy(perSecond)
+                .filter(each -> isUsual(each.getKey())
+                        && each.getValue().lostShare() >= OPERATION_LOST_MIN
+                        && each.getValue().areDisplaced()
                         && excess.stream().anyMatch(failures -> mayBeOf(failures, each.getKey())))
                 .max(Comparator.comparing((Map.Entry<String, Successes> each) -> excess.stream()
                                 .anyMatch(failures -> failures.getOperation().equals(each.getKey())))
@@ -205,9 +232,9 @@ final class UsualFailures {
     /** Whether it is of a path or a name that nobody usually gets, as a scanner's are. */
     private boolean isStray(CallFailures failures) {
         return !failures.getOperation().isEmpty()
-                && !operations.isEmpty()
+                && operations.keySet().stream().anyMatch(this::isUsual)
                 && operations.size() < CallTotals.OPERATIONS_MAX
-                && !operations.containsKey(failures.getOperation());
+                && !isUsual(failures.getOperation());
     }
 
     private static boolean isServersFault(CallFailures failures, boolean known) {
