@@ -156,7 +156,7 @@ public final class Paging {
                         .anyMatch(message -> message.getState() != NotificationState.NOTIFICATION_FAILED);
     }
 
-    public static boolean hasEnded(AlertRecord alert) {
+    private static boolean hasEnded(AlertRecord alert) {
         return alert.hasClearSince() || alert.hasResolvedAt();
     }
 

@@ -161,12 +161,12 @@ final class PagingRound implements Paging.Context {
         }
     }
 
-    /** A site may have several alerts, of which only the first has an entry. */
+    /** An alert that has only cleared may be flapping. A site may have several alerts, of which only the first has an entry. */
     private boolean hasRecovered(LateFailure failure) {
-        return find(failure.getAlertId()).map(Paging::hasEnded).orElse(true)
+        return find(failure.getAlertId()).map(AlertRecord::hasResolvedAt).orElse(true)
                 && entries.values().stream()
                         .map(Entry::alert)
-                        .filter(alert -> !Paging.hasEnded(alert))
+                        .filter(alert -> !alert.hasResolvedAt())
                         .flatMap(alert -> victim(alert).stream())
                         .noneMatch(victim -> victim.name().equals(failure.getVictim()));
     }
