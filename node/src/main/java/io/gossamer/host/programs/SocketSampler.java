@@ -155,7 +155,8 @@ final class SocketSampler {
         tcp.list(STATES, pass::addConnection);
         discovery.families().stream()
                 .filter(family -> (family.cpuCores() >= BUSY_CORES_MIN || sampled.contains(family.root()))
-                        && family.root().pid != ownPid)
+                        && family.root().pid != ownPid
+                        && isAlive(family))
                 .forEach(pass::instance);
         discovery.networks().stream().skip(1).forEach(pass::addContainer);
         holders = pass.seen;
@@ -164,6 +165,12 @@ final class SocketSampler {
             limits.rememberedCut.incrementAndGet();
         }
         return pass.finish().setAtMillis(nowMillis).setCores(table.cores()).build();
+    }
+
+    /** The list of programs may be older than a sample. */
+    private boolean isAlive(Family family) {
+        table.update(family.root());
+        return !family.root().gone;
     }
 
     private final class Pass {

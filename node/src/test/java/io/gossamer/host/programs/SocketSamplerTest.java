@@ -116,6 +116,20 @@ class SocketSamplerTest {
     }
 
     @Test
+    void aProgramThatHasEndedSinceTheLastScanIsNotSampled() throws IOException {
+        host.process(100, "worker", 100, "/");
+        host.pass(20);
+        SocketSampler sampler = host.sampler(Pods.NONE, limits);
+        assertThat(sample(sampler, 0, 1, 0).getInstancesList()).hasSize(1);
+
+        host.end(100, Exit.UNKNOWN);
+
+        assertThat(sampler.sample(List.of(), (states, each) -> {}, List.of(), List.of(), 0)
+                        .getInstancesList())
+                .isEmpty();
+    }
+
+    @Test
     void nobodyElseHidesBehindThatWritersOption() throws IOException {
         host.write("self/status", "Uid:\t100\t100\n");
         host.server(200, "java", 200, 8080);
