@@ -481,8 +481,7 @@ class SiteFaultsTest {
     void aCrashLoopThatNoSampleCatchesShowsInTheLog() throws Exception {
         assertThat(explain(HEALTHY.replaceAll(".*'cart'.*", ""), "ImportError: no module named qrbill"))
                 .map(CauseSuspect::getDescription)
-                .containsExactly(
-                        "cart on n1 has stopped after saying \"ImportError: no module named qrbill\"; it keeps restarting");
+                .containsExactly("cart on n1 keeps restarting after saying \"ImportError: no module named qrbill\"");
     }
 
     @Test
@@ -501,7 +500,7 @@ class SiteFaultsTest {
 
         assertThat(explain(looping, ""))
                 .map(CauseSuspect::getDescription)
-                .containsExactly("Redis on n1 has stopped; it keeps restarting");
+                .containsExactly("Redis on n1 keeps restarting");
     }
 
     @Test

@@ -40,7 +40,8 @@ public final class ClauseJudge {
     private static final Pattern AGE = Pattern.compile(", (?:(\\d+)h)?(?:(\\d+)m)? before the trouble");
     private static final Pattern CHANGE = Pattern.compile(
             "(?:^|; )([^;\"]+? (?:changed on [\\w.-]*\\w|began rolling out revision \\d+|was recreated[\\w ]*))");
-    private static final Pattern STOP = Pattern.compile("^(.+?) on ([\\w.-]+)(?:(?:,| and) [\\w.-]+)* has stopped");
+    private static final Pattern STOP =
+            Pattern.compile("^(.+?) on ([\\w.-]+)(?:(?:,| and) [\\w.-]+)* (?:has stopped|keeps restarting)");
     private static final Pattern LISTENS = Pattern.compile("^the path to port (\\d+) of .+? on ([\\w.-]+) is blocked");
 
     private record Evidence(Recording.Frame frame, EvidenceFrame content) {}

@@ -108,19 +108,21 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
     }
 
     /** The value of a stop counts the server's recent lives. Those that are too short for a sample show in its log or its calls. */
+    private boolean isLooping() {
+        Observation stop = fault.proof();
+        boolean logsOn = words().filter(said -> said.value() > CauseThresholds.RESTARTS_MIN
+                        && said.lastMillis() - stop.onsetMillis() > CauseThresholds.QUIET_MILLIS)
+                .isPresent();
+        boolean reconnects = scene.all(fault.culprit(), Kind.CALLS_STOPPED)
+                .anyMatch(calls -> calls.quotation().startsWith(CallJudge.RECONNECTS));
+        return (stop.is(Kind.STOPPED) && (logsOn || reconnects))
+                || (stop.is(Kind.STOPPED, Kind.CLOSED) && stop.value() > CauseThresholds.RESTARTS_MIN);
+    }
+
     private Optional<Clause> restarts() {
         Observation stop = fault.proof();
-        boolean logsOn = stop.is(Kind.STOPPED)
-                && words().filter(said -> said.value() > CauseThresholds.RESTARTS_MIN
-                                && said.lastMillis() - stop.onsetMillis() > CauseThresholds.QUIET_MILLIS)
-                        .isPresent();
-        boolean reconnects = stop.is(Kind.STOPPED)
-                && scene.all(fault.culprit(), Kind.CALLS_STOPPED)
-                        .anyMatch(calls -> calls.quotation().startsWith(CallJudge.RECONNECTS));
-        if (logsOn
-                || reconnects
-                || (stop.is(Kind.STOPPED, Kind.CLOSED) && stop.value() > CauseThresholds.RESTARTS_MIN)) {
-            return Optional.of(new Clause(stop, "it keeps restarting"));
+        if (isLooping()) {
+            return Optional.of(new Clause(stop, "it keeps restarting")).filter(loop -> !fault.is(Mechanism.STOPPED));
         }
         return Optional.of(new Clause(stop, "it had just restarted"))
                 .filter(once -> stop.is(Kind.STOPPED, Kind.CLOSED) && stop.value() > 1);
@@ -137,7 +139,8 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
         return switch (fault.mechanism()) {
             case LOST -> subject + " is unreachable";
             case STOPPED ->
-                subject + " has stopped"
+                subject
+                        + (isLooping() ? " keeps restarting" : " has stopped")
                         + words().filter(last -> proof.onsetMillis() - last.lastMillis() < CauseThresholds.QUIET_MILLIS)
                                 .map(last -> " after saying " + quote(last))
                                 .orElse("");
@@ -449,10 +452,12 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case TRACED -> name + " sends spans";
             case SAMPLED -> "the connections of " + name + " were sampled";
             case STOPPED ->
-                name
-                        + " was last seen "
-                        + (scene.topology.listenedOn(seen.entity()).isEmpty() ? "running" : "listening")
-                        + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));
+                seen.equals(fault.proof()) && isLooping()
+                        ? name + " ends soon after each start"
+                        : name
+                                + " was last seen "
+                                + (scene.topology.listenedOn(seen.entity()).isEmpty() ? "running" : "listening")
+                                + Phrases.at(Timestamps.fromMillis(seen.onsetMillis()));
             case CLOSED ->
                 seen.quotation().isEmpty()
                         ? name + " no longer listens on "

@@ -46,12 +46,9 @@ final class Updates {
                 : found;
     }
 
-    /** Whether it blames a restart or a change for trouble that already had its reason. */
+    /** Whether it only shows how a fault that already had its reason is repaired, as a restart or slow first answers do. */
     static boolean blamesRepair(Cause cause, AlertRecord lead) {
-        return Mechanism.of(cause.suspect())
-                        .filter(now -> now == Mechanism.RESTARTED || now == Mechanism.CHANGED)
-                        .isPresent()
-                && cause.mayFollow(lead.getCause());
+        return !cause.suspect().getMechanism().isEmpty() && cause.mayFollow(lead.getCause());
     }
 
     /** While a fault is repaired, its effects outlast its proof: names do not resolve yet, and callers still log errors. */

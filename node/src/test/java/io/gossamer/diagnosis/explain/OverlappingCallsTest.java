@@ -191,7 +191,7 @@ class OverlappingCallsTest {
         facts.add(Entity.service("carts"), Edge.Kind.MEASURED_AT, CARTS, NOW);
         complaints.add(new Complaint("carts", ServiceId.of("carts"), Entity.service("carts"), ONSET, "absence", 1, ""));
 
-        assertThat(causesOf("carts")).containsExactly("carts on h1 has stopped; it keeps restarting");
+        assertThat(causesOf("carts")).containsExactly("carts on h1 keeps restarting");
     }
 
     @Test

@@ -62,7 +62,7 @@ class UpdatesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"frozen, restarted, true", "error, changed, true", "frozen, stopped, false", "'', restarted, false"})
+    @CsvSource({"frozen, restarted, true", "frozen, no_answer, true", "frozen, stopped, false", "'', restarted, false"})
     void theRestartThatRepairsAFaultIsNotItsCause(String before, String mechanism, boolean repair) {
         Cause found = Cause.harmless(suspect("db", mechanism).build(), ServiceId.of("shop"));
         AlertRecord lead =
