@@ -41,6 +41,19 @@ record CallPair(String caller, String callee, List<Calls> reports, List<NodeRequ
         return sum(Calls::getRecentPerSecond);
     }
 
+    /** The calls that may hand work to a consumer. Unless their commands are known, any may. */
+    double usualQueueWrites() {
+        return knowsQueueWrites() ? sum(calls -> calls.getQueueWrites().getUsualPerSecond()) : usualPerSecond();
+    }
+
+    double recentQueueWrites() {
+        return knowsQueueWrites() ? sum(calls -> calls.getQueueWrites().getRecentPerSecond()) : recentPerSecond();
+    }
+
+    private boolean knowsQueueWrites() {
+        return reports.stream().allMatch(Calls::hasQueueWrites);
+    }
+
     double lostShare() {
         return usualPerSecond() == 0 ? 0 : Math.max(0, 1 - recentPerSecond() / usualPerSecond());
     }

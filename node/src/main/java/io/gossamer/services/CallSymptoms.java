@@ -186,7 +186,7 @@ final class CallSymptoms {
                         + calls + " are lost"
                 : !errors && worst.getHanging() > 0
                         ? unanswered(pair, calls)
-                        : percent(counts.share()) + " of" + calls + (errors ? " fail" : " are slow");
+                        : percent(counts.share()) + " of" + calls + (errors ? " fail" : slowly(pair));
         String detail = errors
                 ? worst.getFailure().isEmpty() ? "" : ": it " + worst.getFailure()
                 : worst.getHanging() > 0
@@ -218,6 +218,12 @@ final class CallSymptoms {
                                 part.bad() == 0 ? "its" + calls + " are well" : loss,
                                 List.of()))
                         .toList());
+    }
+
+    /** A call that a proxy gives up is slow too, which may be noticed first. */
+    private static String slowly(CallPair pair) {
+        double failed = pair.sum(calls -> calls.getCounts().getFailed());
+        return 2 * failed > pair.sum(calls -> calls.getCounts().getSlow()) ? " fail or are slow" : " are slow";
     }
 
     /** A proxy in front of a server that hangs answers with an error once it has given up. */

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Decides whether a caller whose steady calls have stopped is in trouble. It takes a sign of that, or work that still arrives for it. */
@@ -150,14 +151,21 @@ final class StoppedCalls {
         double missing = pair.usualPerSecond() - pair.recentPerSecond();
         List<CallPair> producers =
                 others.stream().filter(other -> !other.any(Calls::getPolls)).toList();
-        double producing =
-                producers.stream().mapToDouble(CallPair::recentPerSecond).sum();
-        return others.stream().noneMatch(other -> gained(other, stopped) >= missing / 2)
+        boolean comparable = DoubleStream.of(
+                        producers.stream().mapToDouble(CallPair::recentPerSecond).sum(),
+                        producers.stream().mapToDouble(CallPair::recentQueueWrites).sum())
+                .anyMatch(rate -> rate >= missing / OTHERS_FACTOR_MAX && rate <= missing * OTHERS_FACTOR_MAX);
+        return others.stream().noneMatch(other -> hasTakenOver(other, stopped, missing))
                 && (before
                         || (stopped.getStoppedMillis() < COMPARABLE_MILLIS
-                                && producing >= missing / OTHERS_FACTOR_MAX
-                                && producing <= missing * OTHERS_FACTOR_MAX
+                                && comparable
                                 && producers.stream().noneMatch(other -> hasFallen(other, missing))));
+    }
+
+    /** The rate of a busy client that is no consumer varies by more than a consumer's calls. */
+    private static boolean hasTakenOver(CallPair other, Calls stopped, double missing) {
+        double ordinary = other.any(Calls::getPolls) ? 0 : (1 - STEADY_SHARE) * other.usualPerSecond();
+        return gained(other, stopped) >= Math.max(missing / 2, ordinary);
     }
 
     /** The calls a second that another client has made more since the stop. */
@@ -168,7 +176,9 @@ final class StoppedCalls {
     }
 
     private static boolean hasFallen(CallPair other, double missing) {
-        return other.usualPerSecond() - other.recentPerSecond()
-                >= Math.max(missing / OTHERS_FACTOR_MAX, (1 - STEADY_SHARE) * other.usualPerSecond());
+        double lostWrites = other.usualQueueWrites() - other.recentQueueWrites();
+        return lostWrites >= Math.max(IDLE_PER_SECOND, (1 - STEADY_SHARE) * other.usualQueueWrites())
+                && Math.max(lostWrites, other.usualPerSecond() - other.recentPerSecond())
+                        >= missing / OTHERS_FACTOR_MAX;
     }
 }

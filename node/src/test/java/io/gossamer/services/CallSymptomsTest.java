@@ -32,6 +32,14 @@ class CallSymptomsTest {
     private static final Consumer<CalledSystem> VISITORS = system ->
             system.pair(OUTSIDE, "nginx").protocol("tls").calls(15, 30).closes(4, 300, 4, false);
 
+    private static final Consumer<CalledSystem> POPS = redis("worker", "BRPOP", 3)
+            .andThen(redis("worker", "SET", 3))
+            .andThen(system -> system.pair("worker", "redis").open(1, 1));
+
+    private static Consumer<CalledSystem> redis(String caller, String command, double rate) {
+        return system -> system.pair(caller, "redis").protocol("redis").calls(command, rate, 0.2);
+    }
+
     private static CalledSystem after(int seed, Consumer<CalledSystem> healthy) throws ConfigException {
         CalledSystem system = new CalledSystem(seed, Map.of()).run(180, healthy);
         assertThat(system.summaries()).as("while healthy, seed %d", seed).isEmpty();
@@ -196,6 +204,15 @@ class CallSymptomsTest {
                 .singleElement()
                 .asString()
                 .startsWith("calls from worker to db fail or get no answer");
+    }
+
+    @Test
+    void callsThatFailSlowlyAreNotOnlyCalledSlow() throws Exception {
+        CalledSystem system = after(0, QUERIES).run(60, each -> each.pair("worker", "db")
+                .calls(5, 3_000)
+                .fails(ERROR, "504", "", "", 5));
+
+        assertThat(system.summaries()).anyMatch(summary -> summary.contains("calls from worker to db fail or are slow"));
     }
 
     @Test
@@ -552,6 +569,32 @@ class CallSymptomsTest {
                 true,
                 "worker .* to store, and gets less work from broker, whose other clients go on");
         isQuiet(works, 200, polls);
+    }
+
+    @Test
+    void aClientThatNeverFedTheQueueDoesNotExplainAConsumersStop() throws Exception {
+        Consumer<CalledSystem> feeds = redis("feeder", "LPUSH", 6);
+        raises(
+                feeds.andThen(redis("stats", "SET", 2)).andThen(POPS),
+                feeds,
+                70,
+                true,
+                "worker .* to redis, whose other clients go on");
+    }
+
+    @Test
+    void aConsumerBesideABusyCachePagesOnlyWhileItsQueueIsFed() throws Exception {
+        Consumer<CalledSystem> reads = redis("web", "GET", 300);
+        Consumer<CalledSystem> feeds = reads.andThen(redis("web", "LPUSH", 3));
+        raises(feeds.andThen(POPS), feeds, 70, true, "worker .* to redis, whose other clients go on");
+        isQuiet(feeds.andThen(POPS), 400, reads);
+        isQuiet(reads.andThen(POPS), 400, reads);
+    }
+
+    @Test
+    void aConsumerThatIsRetiredWithItsProducerIsQuiet() throws Exception {
+        Consumer<CalledSystem> otherQueue = redis("web", "LPUSH", 6);
+        isQuiet(otherQueue.andThen(redis("feeder", "EVALSHA", 3)).andThen(POPS), 400, otherQueue);
     }
 
     @Test

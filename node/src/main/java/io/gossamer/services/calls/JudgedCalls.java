@@ -4,6 +4,7 @@ import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;
 import java.util.List;
+import io.gossamer.proto.ServiceHealthReport.Rates;
 import java.util.Optional;
 
 /**
@@ -30,6 +31,7 @@ public record JudgedCalls(
      * @param protocol empty if it is not recognised
      * @param polls whether the caller mostly waits for the callee to hand it work
      * @param runningMillis since its calls began, or last returned
+     * @param queueWrites the successes that may hand work to a consumer; empty if any of them may
      */
     public record Habit(
             boolean established,
@@ -37,7 +39,8 @@ public record JudgedCalls(
             double usualPerSecond,
             double recentPerSecond,
             boolean polls,
-            long runningMillis) {}
+            long runningMillis,
+            Optional<Rates> queueWrites) {}
 
     /**
      * @param commonest also present for the failures of a new pair that has taken the place of one that stopped

@@ -13,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import io.gossamer.proto.ServiceHealthReport.Rates;
 import java.util.Optional;
 
 /** What is usual between one caller and one callee, learned from the windows that had no trouble. */
@@ -41,6 +42,7 @@ final class PairBaseline {
     final Retries retries = new Retries();
 
     private final UsualFailures failures = new UsualFailures();
+    private final Successes queueWrites = new Successes();
     private final Allowance closes = new Allowance();
     private final Allowance oneWay = new Allowance();
     private final Pushes pushes = new Pushes();
@@ -185,6 +187,7 @@ final class PairBaseline {
                     millis,
                     window.getWatchedShare(),
                     failures.displacing(CallJudge.isKnown(caller)));
+            queueWrites.add(QueueWrites.count(counts), millis, window.getWatchedShare(), 0);
             failures.addOperations(counts, millis, window.getWatchedShare());
             pushes.add(counts, millis);
         }
@@ -294,7 +297,8 @@ final class PairBaseline {
                         successes.recentPerSecond()
                                 + (asks ? 0 : 1e3 * counts.getOneWay() / window.getDurationMillis()),
                         polls(),
-                        runningMillis),
+                        runningMillis,
+                        queueWrites()),
                 counts.getSucceeded() + (asks ? 0 : counts.getOneWay()),
                 failed,
                 delayed,
@@ -302,6 +306,15 @@ final class PairBaseline {
                         ? Optional.of(new JudgedCalls.Stop(
                                 successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0, Optional.empty()))
                         : Optional.empty());
+    }
+
+    private Optional<Rates> queueWrites() {
+        return QueueWrites.areKnownIn(protocol)
+                ? Optional.of(Rates.newBuilder()
+                        .setUsualPerSecond((float) queueWrites.usualPerSecond())
+                        .setRecentPerSecond((float) queueWrites.recentPerSecond())
+                        .build())
+                : Optional.empty();
     }
 
     /** The last word on a lasting connection that has gone quiet may be a heartbeat. A client that is held up goes on sending, or never does. */
@@ -424,14 +437,12 @@ final class PairBaseline {
                 || unlearned.stream().anyMatch(Window::lostOperation)
                 || (successes.dropMillis() > 0 && sinceBadMillis < CallLimits.QUIET_ADOPTION_MILLIS);
         if (!troubled && hasCaughtUp()) {
-            successes.adopt();
-            failures.adopt();
+            adopt();
         }
         boolean dropped = isEstablished() && successes.dropMillis() > 0;
         frozenMillis = troubled || dropped ? frozenMillis + millis : 0;
         if (frozenMillis > (troubled ? CallLimits.ADOPTION_MILLIS : CallLimits.QUIET_ADOPTION_MILLIS) && dropped) {
-            successes.adopt();
-            failures.adopt();
+            adopt();
         }
         while (unlearned.size() > Math.max(1, CallLimits.LAG_MILLIS / millis)) {
             Window oldest = unlearned.remove();
@@ -439,6 +450,12 @@ final class PairBaseline {
                 learn(oldest.counts(), oldest.millis());
             }
         }
+    }
+
+    private void adopt() {
+        successes.adopt();
+        queueWrites.adopt();
+        failures.adopt();
     }
 
     /** A new consumer first works off its backlog. What follows is its usual rate, and no drop that would stop it from learning. */
@@ -462,6 +479,7 @@ final class PairBaseline {
         polling += (past.getPolling() - polling) * millis / learnedMillis;
         open += (past.getOpen() - open) * millis / learnedMillis;
         successes.learn(past.getSucceeded(), millis);
+        queueWrites.learn(QueueWrites.count(past), millis);
         oneWay.learn(past.getOneWay(), millis);
         closes.learn(Latencies.count(past.getLives()), millis);
         failures.learn(past, millis);

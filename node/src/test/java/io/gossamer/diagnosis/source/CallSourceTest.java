@@ -40,7 +40,7 @@ class CallSourceTest {
                 ROW.getCallee(),
                 List.of(ROW),
                 1,
-                new JudgedCalls.Habit(true, "", 4, 4, true, 100_000),
+                new JudgedCalls.Habit(true, "", 4, 4, true, 100_000, Optional.empty()),
                 8,
                 new JudgedCalls.Failures(0, Optional.empty(), "", 0),
                 new JudgedCalls.Delays(8, 0, slower, 0, 0, false, 5_000, 1, false),
@@ -78,7 +78,7 @@ class CallSourceTest {
     @Test
     void theLifeOfAConnectionIsNotCalledTheTimeToAnswer() {
         Facts facts = afterWindowsOf(
-                new JudgedCalls.Habit(true, "", 4, 4, false, 100_000),
+                new JudgedCalls.Habit(true, "", 4, 4, false, 100_000, Optional.empty()),
                 new JudgedCalls.Delays(4, 4, 4, 0, 0, false, 1_900, 5, true));
 
         assertThat(facts.observations())
@@ -129,7 +129,7 @@ class CallSourceTest {
                         .setCounts(CallCounts.newBuilder().addFailures(errors))
                         .build()),
                 1,
-                new JudgedCalls.Habit(true, "http", 2, 0, false, 100_000),
+                new JudgedCalls.Habit(true, "http", 2, 0, false, 100_000, Optional.empty()),
                 0,
                 new JudgedCalls.Failures(4, Optional.of(errors), "", 0),
                 new JudgedCalls.Delays(4, 0, 4, 0, 0, false, callMillis, 1, false),
