@@ -26,7 +26,7 @@ public record Observation(
         LOST,
         /** A host's connections have been sampled often enough to tell who waits. */
         SAMPLED,
-        /** Measured calls are known to be this instance's. */
+        /** Measured calls are known to be this instance's, or a host's calls are measured. */
         MEASURED,
         /** A service's single requests can be followed. */
         TRACED,

@@ -116,7 +116,7 @@ public final class CauseThresholds {
     public static final long QUIET_MILLIS = 12_000;
 
     /** Trouble that begins this long after the symptom may be its aftermath, until it has lasted as long. */
-    static final long AFTERMATH_MILLIS = 30_000;
+    public static final long AFTERMATH_MILLIS = 30_000;
 
     /** Unexplained trouble of two sites of one server is one incident only if it begins within this time. */
     static final long SITES_APART_MILLIS_MAX = 60_000;

@@ -275,6 +275,9 @@ public final class CallSource implements Source {
                 .filter(caller -> caller.is(Entity.Kind.INSTANCE))
                 .distinct()
                 .forEach(caller -> facts.add(Observation.of(caller, Kind.MEASURED, 0, inquiry.nowMillis())));
+        if (inquiry.nowMillis() - latestMillis < STALE_MILLIS) {
+            facts.add(Observation.of(Entity.host(node), Kind.MEASURED, 0, inquiry.nowMillis()));
+        }
         transactions.stream()
                 .filter(seen -> inquiry.nowMillis() - seen.lastMillis() < STALE_MILLIS)
                 .forEach(facts::add);

@@ -101,7 +101,7 @@ public final class ErrorFloods {
                 if (!found.containsKey(pattern.program()) && isOwnFailure(pattern)) {
                     boolean wasOpen = !resumed.isEmpty() && resumed.contains(id(pattern));
                     flood(pattern, pattern.timeline(), wasOpen, nowMillis)
-                            .or(() -> judged.add(pattern.related())
+                            .or(() -> speaksForItsTopic(pattern) && judged.add(pattern.related())
                                     ? flood(pattern, pattern.related(), false, nowMillis)
                                     : Optional.empty())
                             .or(() -> retries(pattern, nowMillis))
@@ -118,6 +118,11 @@ public final class ErrorFloods {
         floods.clear();
         floods.putAll(found);
         return found.values().stream().map(Flood::condition).toList();
+    }
+
+    /** A line that has ceased while others of its meaning go on belongs to an earlier fault. */
+    private static boolean speaksForItsTopic(LogSource.LogPattern pattern) {
+        return pattern.related().lastMillis() - pattern.timeline().lastMillis() <= CauseThresholds.QUIET_MILLIS;
     }
 
     private Optional<Flood> flood(LogSource.LogPattern pattern, Timeline lines, boolean wasOpen, long nowMillis) {

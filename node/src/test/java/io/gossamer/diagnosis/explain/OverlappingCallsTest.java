@@ -13,6 +13,7 @@ import io.gossamer.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -156,11 +157,34 @@ class OverlappingCallsTest {
     void aStrayCallOfAMeasuredHostIsNotThatOfItsServer() {
         facts.add(Entity.instance("h2", "geo"), Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", 7001), NOW);
         facts.add(Entity.host("h2"), Edge.Kind.CALLS, Entity.endpoint("h2", "h2", 5432), NOW);
-        facts.add(Entity.instance("h2", "backup"), Edge.Kind.CALLS, Entity.endpoint("h2", "h2", 6379), NOW);
-        facts.add(seen(Entity.instance("h2", "backup"), Kind.MEASURED));
+        facts.add(seen(Entity.host("h2"), Kind.MEASURED));
         getsStatus(CARTS, "geo", Entity.endpoint("h1", "h2", 7001), "status 500");
 
         assertThat(explain().causes()).singleElement().matches(Cause::isConfident);
+    }
+
+    @Test
+    void aServerThatFailsAMinuteAfterAStoreOfItsHostHasItsOwnCause() {
+        facts.add(Entity.instance("h2", "rates"), Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", 7001), NOW);
+        facts.add(Entity.host("h2"), Edge.Kind.CALLS, Entity.endpoint("h2", "h2", 5432), NOW);
+        facts.add(seen(Entity.host("h2"), Kind.MEASURED));
+        facts.add(Observation.of(Entity.instance("h2", "PostgreSQL"), Kind.STOPPED, ONSET - 55_000, NOW));
+        getsStatus(ORDERS, "rates", Entity.endpoint("h1", "h2", 7001), "status 503");
+
+        assertThat(causesOf("rates")).containsExactly("rates on h2 answers with status 503");
+        assertThat(explain().causes()).singleElement().matches(Cause::isConfident);
+    }
+
+    @Test
+    void aCallerThatOnlyLogsTheStatusOfItsServerIsNoSuspect() {
+        Entity rates = Entity.instance("h2", "rates");
+        facts.add(rates, Edge.Kind.LISTENS_ON, Entity.endpoint("h2", "0.0.0.0", 7001), NOW);
+        facts.add(rates, Edge.Kind.CALLS, Entity.endpoint("h2", "h2", 6379), NOW);
+        getsStatus(ORDERS, "rates", Entity.endpoint("h1", "h2", 7001), "status 503");
+        Stream.of(Kind.ERROR, Kind.CALL_FAILS)
+                .forEach(kind -> facts.add(seen(ORDERS, kind).quoting("HTTP Error 503: Service Unavailable")));
+
+        assertThat(causesOf("rates")).singleElement().asString().startsWith("rates on h2 answers with status 503");
     }
 
     @Test

@@ -14,6 +14,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ErrorFloodsTest {
+    private final ManualClock clock = new ManualClock();
+    private final LogSource logs = new LogSource("h1", clock, UnaryOperator.identity());
+    private final ErrorFloods finder = new ErrorFloods("h1", logs, clock.wallMillis());
+
+    private void logForASecond(String program, String line) {
+        logs.add(List.of(new LogEntry(
+                Origin.of(program),
+                LogRecord.newBuilder()
+                        .setTimeUnixNano(clock.wallNanos())
+                        .setSeverityText("error")
+                        .setBody(AnyValue.newBuilder().setStringValue(line))
+                        .build())));
+        clock.advance(Duration.ofSeconds(1).toNanos());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             PostgreSQL | permission denied for table hours                                  | 1
@@ -22,22 +37,28 @@ class ErrorFloodsTest {
             gunicorn   | duplicate key value violates unique constraint "stars_pkey"        | 1
             """)
     void aConflictIsAFloodOnlyInTheProgramThatDidNotExpectIt(String program, String line, int floods) {
-        ManualClock clock = new ManualClock();
-        LogSource logs = new LogSource("h1", clock, UnaryOperator.identity());
-        ErrorFloods finder = new ErrorFloods("h1", logs, clock.wallMillis());
         clock.advance(Duration.ofMinutes(5).toNanos());
         for (int second = 0; second < 90; second++) {
-            logs.add(List.of(new LogEntry(
-                    Origin.of(program),
-                    LogRecord.newBuilder()
-                            .setTimeUnixNano(clock.wallNanos())
-                            .setSeverityText("error")
-                            .setBody(AnyValue.newBuilder()
-                                    .setStringValue(second == 85 ? "syntax error at or near SELEC" : line))
-                            .build())));
-            clock.advance(Duration.ofSeconds(1).toNanos());
+            logForASecond(program, second == 85 ? "syntax error at or near SELEC" : line);
         }
 
         assertThat(finder.find(clock.wallMillis(), List::of)).hasSize(floods);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cache, ledger", "ledger, cache"})
+    void aFloodDoesNotQuoteTheLinesOfAnEarlierOne(String earlier, String present) {
+        clock.advance(Duration.ofMinutes(30).toNanos());
+        for (int second = 0; second < 10; second++) {
+            logForASecond("gunicorn", "cannot use the " + earlier + ": Connection refused");
+        }
+        clock.advance(Duration.ofMinutes(2).toNanos());
+        for (int second = 0; second < 70; second++) {
+            logForASecond("gunicorn", "the " + present + " is out of reach: Connection refused");
+        }
+
+        assertThat(finder.find(clock.wallMillis(), List::of))
+                .singleElement()
+                .satisfies(flood -> assertThat(flood.getSummary()).contains(present));
     }
 }

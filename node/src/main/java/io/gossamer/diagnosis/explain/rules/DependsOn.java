@@ -24,7 +24,7 @@ final class DependsOn implements EntityRule {
                                 callee,
                                 Optional.empty(),
                                 List.of(entity.label() + " needs " + callee.label()),
-                                deeper -> isOfSameTime(deeper, scene),
+                                deeper -> isOfSameTime(deeper, scene) && !wasDoneWithout(entity, callee, deeper, scene),
                                 Optional.empty()));
     }
 
@@ -34,6 +34,14 @@ final class DependsOn implements EntityRule {
                 ? deeper.proof().onsetMillis() - scene.inquiry.onsetMillis()
                         <= 2 * CauseThresholds.TRIGGER_NANOS / 1_000_000
                 : !deeper.is(Mechanism.CHANGED) || scene.isNew(deeper.proof());
+    }
+
+    /** A call that is only guessed does not exist if the measured calls went on well after its server had ended. */
+    private static boolean wasDoneWithout(Entity caller, Entity callee, Fault deeper, Scene scene) {
+        return deeper.mechanism().proof == Proof.STATE
+                && scene.site.isOfCalls()
+                && scene.complaint.onsetMillis() - deeper.proof().onsetMillis() > CauseThresholds.AFTERMATH_MILLIS
+                && !scene.topology.sureReach(List.of(caller)).contains(callee);
     }
 
     static boolean relays(Entity caller, Entity callee, Scene scene) {

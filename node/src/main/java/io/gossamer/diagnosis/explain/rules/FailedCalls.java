@@ -66,8 +66,7 @@ final class FailedCalls implements EntityRule {
                 && server.role() != Product.Role.WEB_SERVER
                 && scene.isSampled(server)
                 && scene.topology.sureReach(List.of(server)).size() == 1
-                && (scene.topology.instancesOn(server.node()).stream()
-                                .anyMatch(other -> scene.has(other, Kind.MEASURED))
+                && (scene.has(Entity.host(server.node()), Kind.MEASURED)
                         || scene.topology.calledBy(server).stream().allMatch(callee -> isOutside(callee, scene)));
     }
 

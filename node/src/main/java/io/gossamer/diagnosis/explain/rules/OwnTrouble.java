@@ -24,8 +24,16 @@ final class OwnTrouble implements EntityRule {
         return scene.signs(entity, Kind.values())
                 .filter(sign -> sign.seen().is(Kind.WARNING, Kind.DOUBTFUL, Kind.SATURATED)
                         || scene.callees(entity, sign.seen()).isEmpty())
+                .filter(sign -> !repeatsSymptom(entity, sign.seen(), scene))
                 .flatMap(sign ->
                         fault(entity, sign.seen(), scene).map(fault -> fault.assuming(sign.assumptions())).stream());
+    }
+
+    /** A caller that logs the failure of the measured calls only says what the symptom does. */
+    private static boolean repeatsSymptom(Entity entity, Observation seen, Scene scene) {
+        return scene.site.onlyMeasures(entity)
+                && scene.isOfUnnamedCall(seen)
+                && scene.trigger(entity).isEmpty();
     }
 
     static Optional<Fault> fault(Entity entity, Observation seen, Scene scene) {

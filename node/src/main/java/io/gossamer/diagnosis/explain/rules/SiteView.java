@@ -25,7 +25,8 @@ public record SiteView(Topology topology, Entity symptom) {
             Observation.Kind.REFUSED,
             Observation.Kind.UNANSWERED,
             Observation.Kind.UNRESOLVED,
-            Observation.Kind.LOOKS_UP);
+            Observation.Kind.LOOKS_UP,
+            Observation.Kind.CALLS_STOPPED);
 
     /** What its requests can reach. */
     public Set<Entity> reach() {
