@@ -152,8 +152,12 @@ final class StoppedCalls {
         List<CallPair> producers =
                 others.stream().filter(other -> !other.any(Calls::getPolls)).toList();
         boolean comparable = DoubleStream.of(
-                        producers.stream().mapToDouble(CallPair::recentPerSecond).sum(),
-                        producers.stream().mapToDouble(CallPair::recentQueueWrites).sum())
+                        producers.stream()
+                                .mapToDouble(CallPair::recentPerSecond)
+                                .sum(),
+                        producers.stream()
+                                .mapToDouble(CallPair::recentQueueWrites)
+                                .sum())
                 .anyMatch(rate -> rate >= missing / OTHERS_FACTOR_MAX && rate <= missing * OTHERS_FACTOR_MAX);
         return others.stream().noneMatch(other -> hasTakenOver(other, stopped, missing))
                 && (before

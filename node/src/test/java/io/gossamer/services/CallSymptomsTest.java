@@ -208,11 +208,11 @@ class CallSymptomsTest {
 
     @Test
     void callsThatFailSlowlyAreNotOnlyCalledSlow() throws Exception {
-        CalledSystem system = after(0, QUERIES).run(60, each -> each.pair("worker", "db")
-                .calls(5, 3_000)
-                .fails(ERROR, "504", "", "", 5));
+        CalledSystem system = after(0, QUERIES)
+                .run(60, each -> each.pair("worker", "db").calls(5, 3_000).fails(ERROR, "504", "", "", 5));
 
-        assertThat(system.summaries()).anyMatch(summary -> summary.contains("calls from worker to db fail or are slow"));
+        assertThat(system.summaries())
+                .anyMatch(summary -> summary.contains("calls from worker to db fail or are slow"));
     }
 
     @Test
@@ -633,6 +633,13 @@ class CallSymptomsTest {
     }
 
     @Test
+    void theConnectionsOfLongPollsAreNoSlowCallsWhenADeployEndsThem() throws Exception {
+        Consumer<CalledSystem> tabs =
+                VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx").waits(20, 15));
+        isQuiet(tabs, 60, tabs.andThen(system -> system.pair(OUTSIDE, "nginx").closes(8, 25_000, 4, true)));
+    }
+
+    @Test
     void consumersThatStopTogetherPage() throws Exception {
         Consumer<CalledSystem> both = QUEUE.andThen(
                 system -> system.pair("mailer", "broker").calls(10, 90).open(1, 1));
@@ -848,6 +855,23 @@ class CallSymptomsTest {
             system.run(300, QUEUE).observing = true;
             assertThat(system.run(120, QUEUE).summaries()).isEmpty();
         }
+    }
+
+    @Test
+    void callsThatTheirOwnNodeCountsAgainHaveNotStopped() throws Exception {
+        Consumer<CalledSystem> remote = PRODUCER.andThen(
+                system -> system.pair("worker@h2", "broker").calls(10, 90).open(1, 1));
+        Consumer<CalledSystem> handedBack =
+                remote.andThen(system -> system.pair("worker@h2", "broker").countedElsewhere());
+        isQuiet(remote, 400, handedBack);
+
+        Consumer<CalledSystem> both = handedBack.andThen(
+                system -> system.pair("worker", "broker").calls(10, 90).open(1, 1));
+        assertThat(after(0, both).run(70, handedBack).summaries())
+                .as("a local replica that stops")
+                .singleElement()
+                .asString()
+                .endsWith("whose other clients go on");
     }
 
     @Test

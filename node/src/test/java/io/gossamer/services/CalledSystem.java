@@ -30,6 +30,12 @@ final class CalledSystem implements Clock {
     /** What one pair does in the present window. Rates are per second. */
     final class Pair {
         private final CallTotals totals = new CallTotals();
+        private boolean countedElsewhere;
+
+        Pair countedElsewhere() {
+            countedElsewhere = true;
+            return this;
+        }
 
         Pair protocol(String name) {
             totals.numbers().setProtocol(name);
@@ -208,6 +214,7 @@ final class CalledSystem implements Clock {
         pairs.forEach((ends, pair) -> window.addPairsBuilder()
                 .setCaller(party(ends.get(0)))
                 .setCallee(party(ends.get(1)))
+                .setCountedElsewhere(pair.countedElsewhere)
                 .setCounts(pair.totals.build()));
         return window.build();
     }

@@ -121,6 +121,7 @@ public final class CallJudge {
                 rows.computeIfAbsent(Key.of(row), first -> new ArrayList<>()).add(row);
             }
         }
+        forgetHandedBack(window, rows.keySet());
         pairs.forEach((key, pair) -> pair.add(rows.getOrDefault(key, List.of()), window));
         Map<PairBaseline, JudgedCalls> judged = new LinkedHashMap<>();
         pairs.forEach((key, pair) -> judged.put(
@@ -138,6 +139,15 @@ public final class CallJudge {
         pairs.values().forEach(pair -> pair.learn(window.getDurationMillis(), suspects.contains(pair)));
         pairs.values().removeIf(PairBaseline::isForgotten);
         return List.copyOf(judged.values());
+    }
+
+    /** A node counts another's calls only while that one's observer is away. When it returns, they have not stopped. */
+    private void forgetHandedBack(CallWindow window, Set<Key> counted) {
+        window.getPairsList().stream()
+                .filter(row -> row.getCountedElsewhere() && !counted.contains(Key.of(row)))
+                .forEach(row -> pairs.computeIfPresent(
+                        Key.of(row),
+                        (key, pair) -> pair.wasLastCalledFrom(row.getCaller().getNode()) ? null : pair));
     }
 
     private boolean admit(CallWindow.Pair row) {

@@ -3,8 +3,8 @@ package io.gossamer.services.calls;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;
-import java.util.List;
 import io.gossamer.proto.ServiceHealthReport.Rates;
+import java.util.List;
 import java.util.Optional;
 
 /**

@@ -5,6 +5,7 @@ import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;
+import io.gossamer.proto.ServiceHealthReport.Rates;
 import io.gossamer.services.calls.JudgedCalls.Delays;
 import io.gossamer.services.calls.JudgedCalls.Failures;
 import io.gossamer.topology.CallTotals;
@@ -13,7 +14,6 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
-import io.gossamer.proto.ServiceHealthReport.Rates;
 import java.util.Optional;
 
 /** What is usual between one caller and one callee, learned from the windows that had no trouble. */
@@ -50,6 +50,7 @@ final class PairBaseline {
     private UsualDelays delays = new UsualDelays();
     private Runs runs = new Runs(0);
     private CallParty callee;
+    private List<String> callerNodes;
     private String protocol = "";
     private double polling;
     private double open;
@@ -81,6 +82,7 @@ final class PairBaseline {
     PairBaseline(CallParty caller, CallParty callee) {
         this.caller = caller;
         this.callee = callee;
+        callerNodes = List.of(caller.getNode());
     }
 
     /** @param windowMillis the length of the windows that it was learned from */
@@ -129,6 +131,10 @@ final class PairBaseline {
         return idleMillis;
     }
 
+    boolean wasLastCalledFrom(String node) {
+        return callerNodes.contains(node);
+    }
+
     CallParty callee() {
         return callee;
     }
@@ -150,6 +156,9 @@ final class PairBaseline {
         long millis = window.getDurationMillis();
         rows = own;
         counts = sum(own);
+        if (!own.isEmpty()) {
+            callerNodes = own.stream().map(row -> row.getCaller().getNode()).toList();
+        }
         // A connection that asks for TLS begins in plain text.
         sinceTlsMillis = counts.getProtocol().equals(TLS) ? 0 : sinceTlsMillis + millis;
         protocol = sinceTlsMillis < CallLimits.TOGETHER_MILLIS

@@ -83,7 +83,8 @@ final class UsualDelays {
                             counts.getLives(),
                             lives,
                             2 * thresholds.stalledMillis().applyAsDouble(lifeP95))
-                    - keptOpen;
+                    - keptOpen
+                    - usualWaitsMax(LONG_POLL_MILLIS);
             if (longLives > stalled) {
                 ofConnections = true;
                 stalled = longLives;
@@ -133,7 +134,12 @@ final class UsualDelays {
     private int released(CallDurations present, double thresholdMillis) {
         long fewer = Latencies.countOver(lastWaits, thresholdMillis) - Latencies.countOver(present, thresholdMillis);
         lastWaits = present;
-        return (int) Math.max(0, Math.min(fewer, (long) (2 * waits.countOver(thresholdMillis) / Math.max(1, windows))));
+        return (int) Math.max(0, Math.min(fewer, usualWaitsMax(thresholdMillis)));
+    }
+
+    /** Twice the calls that usually have waited this long. So many may end at once, and their connections with them. */
+    private int usualWaitsMax(double thresholdMillis) {
+        return (int) (2 * waits.countOver(thresholdMillis) / Math.max(1, windows));
     }
 
     /** Beyond chance, and beyond twice their usual number in a window, or their usual share if the traffic has grown. */
