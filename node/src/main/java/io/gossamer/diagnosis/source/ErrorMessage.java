@@ -48,7 +48,8 @@ final class ErrorMessage {
     private static final Pattern URL = Pattern.compile("(?<!see |See )\\b(https?)://([\\w.-]+\\w)(?![\\w:@-]|\\.\\w)");
 
     private static final Pattern REJECTED = Pattern.compile(
-            "(?i)\\b(?:status(?:[ _]?code)?|HTTP(?: error)?|returned|responded with|response)[:= ]{1,3}(?:5\\d\\d|429|40[13])\\b");
+            "(?i)\\b(?:status(?:[ _]?code)?|HTTP(?: error)?|returned|responded with|response)[:= ]{1,3}(?:5\\d\\d|429|40[13])\\b"
+                    + "|\\bHTTP error 4\\d\\d\\b|\\b4\\d\\d client error\\b");
 
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]{0,20}m");
     private static final Pattern EXCEPTION = Pattern.compile(

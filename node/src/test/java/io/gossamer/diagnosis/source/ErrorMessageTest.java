@@ -144,4 +144,14 @@ class ErrorMessageTest {
                         80))
                 .contains("WriteError: Document failed validation");
     }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            order failed: HTTP Error 400: BAD REQUEST         | true
+            order failed: 422 Client Error: Unprocessable     | true
+            order 400 has no items                            | false
+            """)
+    void theStatusThatAClientLibraryReportsIsOfACall(String line, boolean ofCall) {
+        assertThat(new ErrorMessage(line, text -> text).isOfCall()).isEqualTo(ofCall);
+    }
 }
