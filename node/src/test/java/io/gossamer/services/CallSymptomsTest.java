@@ -903,6 +903,31 @@ class CallSymptomsTest {
     }
 
     @Test
+    void aProducerThatWasRetiredBeforeARestartDoesNotHideALaterStop() throws Exception {
+        CalledSystem before = after(1, QUEUE.andThen(system -> system.pair("reporter", "broker")
+                        .calls(5, 1)))
+                .run(200, QUEUE);
+        CalledSystem system = new CalledSystem(2, Map.of());
+        system.counter.restoreCalls(before.counter.callBaselines(), system.window());
+
+        assertThat(system.run(150, QUEUE).run(70, PRODUCER).summaries())
+                .singleElement()
+                .asString()
+                .matches("worker .* to broker, whose other clients go on");
+    }
+
+    @Test
+    void aConsumerThatStopsWhileTheDaemonRestartsPages() throws Exception {
+        CalledSystem system = new CalledSystem(2, Map.of());
+        system.counter.restoreCalls(after(1, QUEUE).counter.callBaselines(), system.window());
+
+        assertThat(system.run(70, PRODUCER).summaries())
+                .singleElement()
+                .asString()
+                .matches("worker .* to broker, whose other clients go on");
+    }
+
+    @Test
     void aLatencyThatTheUserHasSetApplies() throws Exception {
         CalledSystem system = new CalledSystem(1, Map.of("tracing.alerts.services", "{db: {latency: 20ms}}"))
                 .run(180, QUERIES)

@@ -42,6 +42,9 @@ public final class CallJudge {
     private Supplier<Map<String, Long>> crashes = Map::of;
     private long uncounted;
 
+    /** Those that have stopped without a sign of trouble. They are not stored, or they would seem to stop anew with each restart. */
+    private Set<PairBaseline> ended = Set.of();
+
     /** Both give a threshold from a callee's name and the usual 95th percentile of a pair. */
     public CallJudge(BiFunction<String, Double, Double> slowMillis, BiFunction<String, Double, Double> stalledMillis) {
         this.slowMillis = slowMillis;
@@ -88,7 +91,7 @@ public final class CallJudge {
         return CallBaselines.newBuilder()
                 .setAtMillis(unixMillis)
                 .addAllPairs(pairs.values().stream()
-                        .filter(PairBaseline::isEstablished)
+                        .filter(pair -> pair.isEstablished() && !ended.contains(pair))
                         .map(PairBaseline::stored)
                         .toList())
                 .build();
@@ -136,6 +139,11 @@ public final class CallJudge {
                 pair.isRecoveringUnknown() ? calls.withSuccesses(ofKnownCallers(pair, judged)) : calls);
         Set<PairBaseline> suspects = new HashSet<>();
         pairs.values().forEach(pair -> explainStop(pair, judged, suspects, window.getAtMillis()));
+        ended = judged.entrySet().stream()
+                .filter(each -> each.getValue().stop().stream()
+                        .anyMatch(stop -> stop.reason().isEmpty() && stop.lastedMillis() > CallLimits.RESTART_MILLIS))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
         pairs.values().forEach(pair -> pair.learn(window.getDurationMillis(), suspects.contains(pair)));
         pairs.values().removeIf(PairBaseline::isForgotten);
         return List.copyOf(judged.values());

@@ -94,6 +94,7 @@ final class PairBaseline {
         protocol = stored.getUsual().getProtocol();
         polling = stored.getPolling();
         workedMillis = stored.getWorkedMillis();
+        runningMillis = workedMillis;
         runs = new Runs(millis);
         calls = Math.max(calls, CallLimits.ESTABLISHED_CALLS);
     }
