@@ -44,8 +44,8 @@ import picocli.CommandLine.Command;
 @TopLevel(TopLevel.Group.SETUP)
 @Command(name = "train", hidden = true, description = "Run common commands against a stub mesh.")
 public final class TrainVerb extends Verb implements NeedsAllVerbs {
-    /** Nobody listens there: what is said then is an everyday thing too. */
-    private static final String NOBODY = "127.0.0.1:1";
+    /** A connect to loopback's broadcast address fails without a packet, so the observer of calls does not report it. */
+    private static final String NOBODY = "127.255.255.255:1";
 
     private static final List<String> WORDS = List.of(
             "members",
