@@ -50,6 +50,7 @@ final class Connection {
     private long lastMicros;
     private long clientDataMicros;
     private boolean resending;
+    private boolean waiting;
     private boolean unsure;
     private boolean heardServer;
     private boolean missedServer;
@@ -234,13 +235,15 @@ final class Connection {
     }
 
     /** Adds its state to the window. Returns whether it can be forgotten. */
-    boolean endWindow(long nowMicros, long idleMicros) {
+    boolean endWindow(long nowMicros, boolean crowded) {
         long quietMicros = nowMicros - lastMicros;
         if (state == State.CONNECTING || state == State.OVERDUE) {
             return endWindowWhileConnecting(nowMicros, quietMicros);
         }
         // A young connection has probably closed while packets were missed.
         boolean lost = unsure && isNew && lastMicros - startMicros < WireLimits.SHORT_LIFE;
+        long idleMicros =
+                crowded ? WireLimits.IDLE_WHEN_FULL : waiting ? WireLimits.IDLE_WHILE_WAITING : WireLimits.IDLE;
         if (state == State.CLOSED || quietMicros > idleMicros || lost) {
             boolean over = quietMicros > WireLimits.COPY;
             if (over) {
@@ -254,7 +257,8 @@ final class Connection {
         if (!heardServer && (isNew || missedServer)) {
             conversation.doubtWait(); // the replies take another route
         }
-        conversation.endWindow(nowMicros, resending);
+        // A client whose packets are not acknowledged gives up without sending one.
+        waiting = conversation.endWindow(nowMicros, resending) && !resending;
         return false;
     }
 

@@ -148,10 +148,9 @@ public final class ConnectionTable {
 
     /** Adds the rows of the window that ends now. All earlier packets must have been added. Their counts show only once the report has been written and parsed. */
     public void endWindow(long nowMicros, CallReport.Builder report) {
-        long idleMicros =
-                4L * paths.size() > 3L * WireLimits.CONNECTIONS_MAX ? WireLimits.IDLE_WHEN_FULL : WireLimits.IDLE;
+        boolean crowded = 4L * paths.size() > 3L * WireLimits.CONNECTIONS_MAX;
         Set<Connection> over = Collections.newSetFromMap(new IdentityHashMap<>());
-        connections.removeIf(connection -> connection.endWindow(nowMicros, idleMicros) && over.add(connection));
+        connections.removeIf(connection -> connection.endWindow(nowMicros, crowded) && over.add(connection));
         if (!over.isEmpty()) {
             paths.values().removeIf(path -> over.contains(path.connection()));
         }

@@ -308,15 +308,13 @@ final class Conversation implements Turn {
         unfinished = false;
     }
 
-    /** Counts a turn that is over, and adds the connection's state to the window. */
-    void endWindow(long micros, boolean resending) {
+    /** Counts a turn that is over, and adds the connection's state to the window. Returns whether a call waits. */
+    boolean endWindow(long micros, boolean resending) {
         nowMicros = micros;
         if (state == State.ANSWERED && !doubted && !unfinished && micros - answeredMicros >= WireLimits.PAUSE) {
             finish(false);
         }
-        if (streams != null) {
-            streams.endWindow(resending);
-        }
+        boolean streamWaits = streams != null && streams.endWindow(resending);
         CallTotals row = row();
         CallCounts.Builder numbers = row.numbers();
         numbers.setOpen(numbers.getOpen() + 1).setPolling(numbers.getPolling() + (polls() ? 1 : 0));
@@ -333,6 +331,7 @@ final class Conversation implements Turn {
             long millis = Math.min(Integer.MAX_VALUE, (micros - transactionMicros) / 1_000);
             numbers.setTransactionMillis(Math.max(numbers.getTransactionMillis(), (int) millis));
         }
+        return streamWaits || ((waits || isStalled()) && !unsure);
     }
 
     private boolean polls() {

@@ -207,8 +207,11 @@ final class StreamCalls implements Streams {
         clear();
     }
 
-    /** Adds the calls that wait to the window. One whose answer was probably not captured counts as a success, without a latency. */
-    void endWindow(boolean resending) {
+    /**
+     * Adds the calls that wait to the window, and returns whether there are any. One whose answer was probably not captured counts as a
+     * success, without a latency.
+     */
+    boolean endWindow(boolean resending) {
         CallTotals row = conversation.row();
         int sure = 0;
         for (Stream stream : open.values()) {
@@ -225,6 +228,7 @@ final class StreamCalls implements Streams {
         table.streams -= open.size();
         open.values().removeIf(stream -> stream.finished && !stream.waits);
         table.streams += open.size();
+        return sure > 0;
     }
 
     private boolean wasAnsweredUnseen(Stream stream) {

@@ -80,7 +80,10 @@ public final class WireLimits {
     /** A connection that is idle for this long is forgotten, and found again with its next packet. */
     static final long IDLE = 900_000_000;
 
-    /** The same while the table is nearly full. */
+    /** The same while a call waits on it. A hang sends no packets, and must not seem to end. */
+    static final long IDLE_WHILE_WAITING = 86_400_000_000L;
+
+    /** Both while the table is nearly full. */
     static final long IDLE_WHEN_FULL = 20_000_000;
 
     private WireLimits() {}

@@ -151,6 +151,17 @@ class ConnectionTableTest {
     }
 
     @Test
+    void aHangOutlastsTheTimeAfterWhichIdleConnectionsAreForgotten() {
+        call(network.flow().open()).ask("question");
+        network.window();
+
+        network.pass(2 * 3_600_000);
+        assertThat(Latencies.count(network.counts().getWaits())).isEqualTo(1);
+        network.pass(24 * 3_600_000);
+        assertThat(network.counts().hasWaits()).isFalse();
+    }
+
+    @Test
     void aRequestThatIsSentAgainIsUnacknowledged() {
         Flow flow = call(network.flow().open()).ask("question").after(250);
         flow.clientNext -= 8;
