@@ -36,11 +36,13 @@ final class CallAssessments {
      * By {@link Symptom#id}.
      *
      * @param wasTroubled whether the last evaluation found the symptom with this id
+     * @param fires see {@link FiringAbsences#holds}
      */
     Map<String, Assessment> assess(
             Collection<List<NodeRequests>> services,
             ServiceAlertConfig config,
             Predicate<String> wasTroubled,
+            Predicate<String> fires,
             long unixMillis) {
         List<CallPair> all = pairs();
         Map<String, Assessment> found = new LinkedHashMap<>();
@@ -65,7 +67,9 @@ final class CallAssessments {
         }
         for (CallPair pair : all) {
             String id = id(ServiceRule.ABSENT, pair.caller());
-            boolean before = wasTroubled.test(id);
+            // A stop that began after a repair is not the one for which the alert fires.
+            boolean before = wasTroubled.test(id)
+                    || (fires.test(id) && pair.any(calls -> calls.getStoppedMillis() > FiringAbsences.DOUBT_MILLIS));
             // Calls that fail explain those that stop, and a caller's own requests say more than either.
             boolean explained = !before
                     && pair.any(calls -> calls.getStoppedMillis() > 0)

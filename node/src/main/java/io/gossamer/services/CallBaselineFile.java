@@ -13,9 +13,11 @@ import org.slf4j.LoggerFactory;
 final class CallBaselineFile {
     private static final Logger LOG = LoggerFactory.getLogger(CallBaselineFile.class);
     private static final long SAVE_MILLIS = Duration.ofMinutes(2).toMillis();
+    private static final long PAUSE_MILLIS = Duration.ofSeconds(10).toMillis();
 
     private final AtomicFile file;
     private long savedMillis;
+    private long savedTroubles;
 
     CallBaselineFile(Path dataDirectory) {
         file = new AtomicFile(dataDirectory.resolve("call-baselines"));
@@ -30,10 +32,11 @@ final class CallBaselineFile {
         }
     }
 
-    /** Whether it is time to write it again. */
-    synchronized boolean takeTurn(long nowMillis) {
-        boolean due = Math.abs(nowMillis - savedMillis) >= SAVE_MILLIS;
+    /** Whether it is time to write it again. That is sooner when trouble begins or ends, because the daemon may be killed. */
+    synchronized boolean takeTurn(long nowMillis, long troubles) {
+        boolean due = Math.abs(nowMillis - savedMillis) >= (troubles == savedTroubles ? SAVE_MILLIS : PAUSE_MILLIS);
         savedMillis = due ? nowMillis : savedMillis;
+        savedTroubles = due ? troubles : savedTroubles;
         return due;
     }
 

@@ -1,5 +1,6 @@
 package io.gossamer.services;
 
+import io.gossamer.proto.CallBaselines;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.ServiceHealthReport.Calls;
 import io.gossamer.services.calls.CallJudge;
@@ -45,6 +46,9 @@ final class CallCounter {
     private final long stepMillis;
     private final Map<Key, Pair> pairs = new HashMap<>();
 
+    /** Those of an earlier run, until the first window. */
+    private final Map<Key, CallBaselines.Trouble> resumed = new HashMap<>();
+
     CallCounter(long stepMillis) {
         this.stepMillis = stepMillis;
     }
@@ -62,7 +66,7 @@ final class CallCounter {
             String callee = calls.callee().getName();
             Pair pair = pairs.computeIfAbsent(
                     new Key(CallJudge.nameOf(calls.caller()), callee),
-                    first -> new Pair(new ServiceCounter(ServiceId.of(callee), stepMillis, nowMillis), calls));
+                    first -> new Pair(newCounter(first, nowMillis), calls));
             pair.latest = calls;
             pair.seenMillis = nowMillis;
             pair.counter.addCalls(calls, nowMillis);
@@ -83,6 +87,33 @@ final class CallCounter {
                 pair.stalledMillis = nowMillis;
             }
         }
+        if (!window.isEmpty()) {
+            resumed.clear();
+        }
+    }
+
+    private ServiceCounter newCounter(Key key, long nowMillis) {
+        ServiceCounter counter = new ServiceCounter(ServiceId.of(key.callee()), stepMillis, nowMillis);
+        Optional.ofNullable(resumed.get(key))
+                .ifPresent(trouble -> counter.resumeFailures(trouble.getUsualCount(), trouble.getUsualFailed()));
+        return counter;
+    }
+
+    /** A small share of failures stands out only against the counts of healthy times, which cannot be learned while it lasts. */
+    List<CallBaselines.Trouble> troubles() {
+        return pairs.entrySet().stream()
+                .flatMap(each -> each.getValue().counter.usualBeforeFailures().stream()
+                        .map(usual -> CallBaselines.Trouble.newBuilder()
+                                .setCaller(each.getKey().caller())
+                                .setCallee(each.getKey().callee())
+                                .setUsualCount((float) usual.count())
+                                .setUsualFailed((float) usual.bad())
+                                .build()))
+                .toList();
+    }
+
+    void resume(List<CallBaselines.Trouble> troubles) {
+        troubles.forEach(trouble -> resumed.put(new Key(trouble.getCaller(), trouble.getCallee()), trouble));
     }
 
     /** Returns whether the leader should hear of a pair at once. */

@@ -179,8 +179,12 @@ final class CallSymptoms {
         // more.
         boolean ofPair =
                 errors && counts.share() >= LOSS_SHARE_MIN && pair.lostShare() > Math.max(0.5, 2 * counts.share());
-        String loss = ofOperation || ofPair
-                ? (ofPair
+        // Calls that wait count in each window, and so make the share of failures too small.
+        boolean understated = errors
+                && pair.any(each -> each.getCounts().getSlow() > 0)
+                && pair.lostShare() > Math.max(0.5, counts.share());
+        String loss = ofOperation || ofPair || understated
+                ? (ofPair || !ofOperation
                                 ? percent(pair.lostShare()) + " of"
                                 : percent(worst.getLostOperationShare()) + " of " + worst.getLostOperation())
                         + calls + " are lost"

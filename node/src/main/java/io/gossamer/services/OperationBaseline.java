@@ -69,15 +69,18 @@ final class OperationBaseline {
         this.name = name;
     }
 
-    static OperationBaseline of(ServiceBaseline.Operation stored, long unixMillis) {
+    static OperationBaseline of(ServiceBaseline.Operation stored, long nowMillis, long unixMillis) {
         OperationBaseline baseline = new OperationBaseline(stored.getName());
         baseline.levelMillis = stored.getP95Millis();
-        baseline.hasSucceeded = stored.getP95Millis() > 0;
+        baseline.hasSucceeded = stored.getP95Millis() > 0 || stored.hasAnswers();
+        if (stored.hasAnswers()) {
+            baseline.refusals.restore(stored.getAnswers(), nowMillis);
+        }
         baseline.levels = WeekHistory.of(stored.getLevels());
         baseline.peaks = WeekHistory.of(stored.getPeaks());
         baseline.tailMillis = stored.getTailMillis();
         baseline.settled = stored.hasLevels();
-        if (!baseline.settled) {
+        if (!baseline.settled && baseline.levelMillis > 0) {
             baseline.firstBatches.add(baseline.levelMillis);
         }
         baseline.updateThreshold(unixMillis);
@@ -90,6 +93,15 @@ final class OperationBaseline {
                 .setP95Millis((float) levelMillis)
                 .setTailMillis((float) tailMillis);
         return (settled ? stored.setLevels(levels.stored()).setPeaks(peaks.stored()) : stored).build();
+    }
+
+    /** Its usual rates cannot be learned again while its clients are refused. At other times, they would only be out of date. */
+    ServiceBaseline.Operation storedInTrouble() {
+        return stored().toBuilder().setAnswers(refusals.stored()).build();
+    }
+
+    boolean hasSucceeded() {
+        return hasSucceeded;
     }
 
     /** A longer request is slow; 0 while there is no baseline. */

@@ -1,5 +1,7 @@
 package io.gossamer.services;
 
+import io.gossamer.proto.ServiceBaseline;
+
 /** Tells whether an operation's 4xx answers are failures: whether they go to clients that it used to serve. Not thread-safe. */
 final class Refusals {
     /** The weight of one interval in the usual rates. */
@@ -41,6 +43,28 @@ final class Refusals {
     private long successMillis;
     private int inARow;
     private long firstRefusalMillis;
+
+    ServiceBaseline.Answers stored() {
+        return ServiceBaseline.Answers.newBuilder()
+                .setSuccessesPerSecond((float) (1e3 * successesPerMilli))
+                .setRefusalsPerSecond((float) (1e3 * refusalsPerMilli))
+                .setIntervals(intervals)
+                .setGapMillis((float) gapMillis)
+                .setGaps(gaps)
+                .build();
+    }
+
+    void restore(ServiceBaseline.Answers stored, long nowMillis) {
+        successesPerMilli = stored.getSuccessesPerSecond() / 1e3;
+        refusalsPerMilli = stored.getRefusalsPerSecond() / 1e3;
+        intervals = stored.getIntervals();
+        gapMillis = stored.getGapMillis();
+        gaps = stored.getGaps();
+        successMillis = nowMillis;
+        recentSuccesses = successesPerMilli * RECENT_MILLIS;
+        recentRefusals = refusalsPerMilli * RECENT_MILLIS;
+        recentMillis = nowMillis;
+    }
 
     void addSuccess(long atMillis) {
         fade(atMillis);

@@ -234,12 +234,21 @@ public final class RequestCounter {
     }
 
     /** Call it before the first window is added. */
-    void restoreCalls(CallBaselines stored, CallWindow first) {
-        judge.restore(stored, first);
+    synchronized void restoreCalls(CallBaselines stored, CallWindow first) {
+        if (judge.restore(stored, first)) {
+            calls.resume(stored.getTroublesList());
+        }
     }
 
-    CallBaselines callBaselines() {
-        return judge.stored(clock.wallMillis());
+    synchronized CallBaselines callBaselines() {
+        return judge.stored(clock.wallMillis()).toBuilder()
+                .addAllTroubles(calls.troubles())
+                .build();
+    }
+
+    /** How many troubles its {@link #callBaselines} hold. */
+    synchronized long callTroubles() {
+        return judge.outages() + calls.troubles().size();
     }
 
     synchronized boolean hasCalls() {
@@ -315,12 +324,12 @@ public final class RequestCounter {
         for (ServiceBaseline stored : baselines) {
             ServiceId id = new ServiceId(stored.getService(), stored.getEnvironment(), stored.getNamespace());
             service(id).ifPresent(service -> {
-                service.restore(stored);
+                service.restore(stored, clock.wallMillis() - stored.getSeenUnixMillis() < SILENT_MILLIS_MAX);
                 stored.getOperationsList()
                         .forEach(operation -> operations.put(
                                 id.name(),
                                 new Operation(id, operation.getName()),
-                                OperationBaseline.of(operation, clock.wallMillis())));
+                                OperationBaseline.of(operation, nowMillis(), clock.wallMillis())));
             });
         }
     }
@@ -345,7 +354,7 @@ public final class RequestCounter {
             }
             boolean wasTroubled = service.isTroubled(nowMillis);
             urgent |= service.advance(settings, processes, nowMillis, unixMillis);
-            if (service.isTroubled(nowMillis) && !wasTroubled) {
+            if ((service.isTroubled(nowMillis) && !wasTroubled) || service.traffic.volume.hasUnsavedCollapse()) {
                 unsaved.add(service.id);
             }
         }
@@ -433,7 +442,7 @@ public final class RequestCounter {
             if (adopted.contains(operation.service())) {
                 baseline.reset();
             }
-            if (service != null && baseline.learn(intervalMillis, unixMillis, service.isTroubled(nowMillis))) {
+            if (service != null && baseline.learn(intervalMillis, unixMillis, service.freezesBaselines(nowMillis))) {
                 unsaved.add(service.id);
             }
         });
@@ -463,7 +472,9 @@ public final class RequestCounter {
         unsaved.clear();
         operations.forEach((operation, baseline) -> {
             ServiceBaseline.Builder service = stored.get(operation.service());
-            if (service != null && baseline.slowMillis() > 0) {
+            if (service != null && service.getTroubledSinceUnixMillis() > 0 && baseline.hasSucceeded()) {
+                service.addOperations(baseline.storedInTrouble());
+            } else if (service != null && baseline.slowMillis() > 0) {
                 service.addOperations(baseline.stored());
             }
         });

@@ -24,6 +24,17 @@ final class Scanners {
     /** By the hash of a user agent, least recently seen first. */
     private final Map<Integer, Counts> agents = new LinkedHashMap<>(0, 0.75f, true);
 
+    private boolean suspended;
+
+    /** After a restart during an outage, it has seen no client served, so every user would look like a scanner. */
+    void suspend() {
+        suspended = true;
+    }
+
+    void resume() {
+        suspended = false;
+    }
+
     void addSuccess(String agent) {
         countsOf(agent).successes++;
     }
@@ -31,7 +42,8 @@ final class Scanners {
     /** Returns whether the refusal went to a scanner. */
     boolean addRefusal(String agent) {
         Counts counts = countsOf(agent);
-        return ++counts.refusals > SymptomLimits.REFUSALS_MIN + REFUSALS_PER_SUCCESS_MAX * counts.successes;
+        return ++counts.refusals > SymptomLimits.REFUSALS_MIN + REFUSALS_PER_SUCCESS_MAX * counts.successes
+                && !suspended;
     }
 
     private Counts countsOf(String agent) {

@@ -149,7 +149,7 @@ public final class ServiceAlertsModule implements NodeModule {
             callsRestored = true;
         }
         judgedCalls.publish(counter.addCalls(window));
-        if (counter.hasCalls() && callBaselines.takeTurn(context.clock().wallMillis())) {
+        if (counter.hasCalls() && callBaselines.takeTurn(context.clock().wallMillis(), counter.callTroubles())) {
             context.scheduler().files().execute(() -> callBaselines.write(counter.callBaselines()));
         }
     }

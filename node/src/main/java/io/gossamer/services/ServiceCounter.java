@@ -99,6 +99,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private Optional<Silence> silence = Optional.empty();
     private long troubledStep = Long.MIN_VALUE;
     private long troubledSinceUnixMillis;
+    private long resumedUntilMillis = Long.MIN_VALUE;
     private long adoptedStep = Long.MIN_VALUE;
     private long brokenOperationUntilMillis = Long.MIN_VALUE;
     long seenUnixMillis;
@@ -118,7 +119,8 @@ final class ServiceCounter implements ShareEvidence.Counts {
         movedMillis = nowMillis;
     }
 
-    void restore(ServiceBaseline stored) {
+    /** @param recent whether the alert of a collapse may still be open */
+    void restore(ServiceBaseline stored, boolean recent) {
         // Release 0.4 stored only these counts.
         ServiceBaseline.Share.Builder old = ServiceBaseline.Share.newBuilder().setCount(stored.getUsualCount());
         failures.restore(old.setBad(stored.getUsualFailed()).build());
@@ -127,28 +129,54 @@ final class ServiceCounter implements ShareEvidence.Counts {
             shares.get(i).restore(stored.getShares(i));
         }
         traffic.volume.restore(stored);
+        if (recent && stored.getVolume().hasCollapse()) {
+            traffic.volume.resume(stored.getVolume().getCollapse(), movedMillis);
+        }
         serves |= stored.getServes();
         setUpUntilMillis = Long.MIN_VALUE;
         seenUnixMillis = Math.max(seenUnixMillis, stored.getSeenUnixMillis());
         troubledSinceUnixMillis = stored.getTroubledSinceUnixMillis();
         if (troubledSinceUnixMillis > 0) {
             failures.resume(movedMillis);
+            resumedUntilMillis = movedMillis + 2 * SymptomLimits.WINDOW_STEPS * stepMillis;
+        }
+        if (stored.hasAnswers()) {
+            abandoned.restore(stored.getAnswers(), movedMillis);
+            scanners.suspend();
         }
     }
 
+    /** What was usual before its present failures; empty if it has none. */
+    Optional<ShareEvidence.Usual> usualBeforeFailures() {
+        return failures.hasEpisode() ? Optional.of(failures.usual()) : Optional.empty();
+    }
+
+    void resumeFailures(float usualCount, float usualFailed) {
+        failures.restore(ServiceBaseline.Share.newBuilder()
+                .setCount(usualCount)
+                .setBad(usualFailed)
+                .build());
+        failures.resume(movedMillis);
+    }
+
     ServiceBaseline.Builder stored() {
-        return ServiceBaseline.newBuilder()
-                .setService(id.name())
+        long sinceUnixMillis =
+                troubledSinceUnixMillis == 0 && isTroubled(movedMillis) ? seenUnixMillis : troubledSinceUnixMillis;
+        ServiceBaseline.Builder stored = ServiceBaseline.newBuilder();
+        if (sinceUnixMillis > 0) {
+            stored.setAnswers(abandoned.stored());
+        }
+        return stored.setService(id.name())
                 .setEnvironment(id.environment())
                 .setNamespace(id.namespace())
                 .setUsualCount((float) failures.usual().count())
                 .setUsualFailed((float) failures.usual().bad())
                 .setUsualStalled((float) usualStalled())
                 .addAllShares(shares.stream().map(ShareBaseline::stored).toList())
-                .setVolume(traffic.volume.stored())
+                .setVolume(traffic.volume.stored(movedMillis))
                 .setServes(serves)
                 .setSeenUnixMillis(seenUnixMillis)
-                .setTroubledSinceUnixMillis(troubledSinceUnixMillis);
+                .setTroubledSinceUnixMillis(sinceUnixMillis);
     }
 
     /** In the form of release 0.4, which has one count for both shares. */
@@ -440,6 +468,11 @@ final class ServiceCounter implements ShareEvidence.Counts {
         return troubledStep >= Math.floorDiv(nowMillis, stepMillis) - SymptomLimits.STEPS_PER_INTERVAL;
     }
 
+    /** Whether its operations' usual rates and times have to stay. After a restart, it takes a while to find the trouble again. */
+    boolean freezesBaselines(long nowMillis) {
+        return isTroubled(nowMillis) || nowMillis < resumedUntilMillis;
+    }
+
     /** Ends an interval. Returns true if trouble has lasted so long that it is now the usual level. */
     boolean endInterval(ServiceAlertConfig.Thresholds thresholds, long nowMillis, long unixMillis) {
         long now = Math.floorDiv(nowMillis, stepMillis);
@@ -447,7 +480,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
             adoptedStep = now;
             return true;
         }
-        abandoned.learn(stepMillis * SymptomLimits.STEPS_PER_INTERVAL, isTroubled(nowMillis));
+        abandoned.learn(stepMillis * SymptomLimits.STEPS_PER_INTERVAL, freezesBaselines(nowMillis));
         scanners.endInterval(isTroubled(nowMillis));
         failingOperations.endInterval(nowMillis - stepMillis * SymptomLimits.STEPS_PER_SLOT * SymptomLimits.SLOTS);
         producedMillis.values().removeIf(millis -> nowMillis - millis > SymptomLimits.AGE_MILLIS_MAX);
@@ -459,6 +492,7 @@ final class ServiceCounter implements ShareEvidence.Counts {
         messages *= FADING;
         if (troubledStep < now - SymptomLimits.WINDOW_STEPS && !hasEpisode()) {
             troubledSinceUnixMillis = 0;
+            scanners.resume();
             return false;
         }
         troubledSinceUnixMillis = troubledSinceUnixMillis == 0 ? unixMillis : troubledSinceUnixMillis;

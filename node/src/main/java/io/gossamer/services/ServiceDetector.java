@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** One service rule on the leader. It turns the monitor's latest symptoms into findings, on the alert thread. */
 final class ServiceDetector implements Detector {
@@ -46,6 +47,12 @@ final class ServiceDetector implements Detector {
 
     @Override
     public List<Detection> detect(MeshPicture picture) {
+        if (rule == ServiceRule.ABSENT) {
+            monitor.useFiringAbsences(picture.control().open().values().stream()
+                    .filter(alert -> alert.getRule().equals(rule.ruleName) && alert.hasFiringAt())
+                    .map(alert -> Symptom.id(rule.ruleName, alert.getKey()))
+                    .collect(Collectors.toSet()));
+        }
         List<Detection> detections = new ArrayList<>();
         for (Symptom symptom : monitor.symptoms()) {
             if (symptom.rule() == rule) {
@@ -93,8 +100,8 @@ final class ServiceDetector implements Detector {
 
     @Override
     public Verdict judge(MeshPicture picture, String key) {
-        Assessment assessment = monitor.assessment(rule, key);
         Optional<AlertRecord> open = picture.control().open(rule.ruleName, key);
+        Assessment assessment = assessment(key, open);
         String recovered = rule == ServiceRule.ABSENT
                 ? "the service is handling requests again"
                 : "the service is within its threshold again";
@@ -134,6 +141,16 @@ final class ServiceDetector implements Detector {
                 assessment instanceof Assessment.Borderline
                         ? "just under its threshold for an hour"
                         : "too few requests for an hour");
+    }
+
+    /** A restarted node does not report a service that is still silent. The calls that it makes do not show that it serves again. */
+    private Assessment assessment(String key, Optional<AlertRecord> open) {
+        Assessment assessment = monitor.assessment(rule, key);
+        boolean unreported = rule == ServiceRule.ABSENT
+                && !monitor.isCounted(key)
+                && open.filter(alert -> alert.getDetails().getLostCalls().isEmpty())
+                        .isPresent();
+        return unreported && assessment instanceof Assessment.Healthy ? Assessment.UNKNOWN : assessment;
     }
 
     private boolean isAboutToResolve(AlertRecord alert, MeshPicture picture) {

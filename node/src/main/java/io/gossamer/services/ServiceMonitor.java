@@ -47,6 +47,8 @@ public final class ServiceMonitor {
     private final Map<NodeId, Hosted> hosted = new ConcurrentHashMap<>();
     private final Map<ServiceId, Long> retiredNanos = new HashMap<>();
     private final AtomicBoolean changed = new AtomicBoolean();
+    private final FiringAbsences absences = new FiringAbsences();
+    private volatile Set<String> firing = Set.of();
 
     /** By {@link Symptom#id}. */
     private volatile Map<String, Assessment> assessments = Map.of();
@@ -54,6 +56,7 @@ public final class ServiceMonitor {
     private Map<ServiceId, List<NodeRequests>> counted = Map.of();
     private List<CallPair> called = List.of();
     private volatile List<Symptom> symptoms = List.of();
+    private volatile Set<String> countedKeys = Set.of();
     private volatile Set<String> sites = Set.of();
     private volatile Map<String, String> links = Map.of();
 
@@ -92,6 +95,27 @@ public final class ServiceMonitor {
     public synchronized void retire(ServiceId service) {
         retiredNanos.put(service, clock.monotonicNanos());
         changed.set(true);
+    }
+
+    /** Takes the ids of the absences whose alerts fire, and assesses again if one of them was not known as trouble. */
+    void useFiringAbsences(Set<String> ids) {
+        if (!ids.equals(firing)) {
+            replaceFiring(ids);
+        }
+    }
+
+    private synchronized void replaceFiring(Set<String> ids) {
+        boolean missed = ids.stream().anyMatch(id -> !firing.contains(id) && !wasTroubled(id));
+        firing = ids;
+        absences.replace(ids);
+        if (missed) {
+            changed.set(true);
+            evaluate();
+        }
+    }
+
+    private boolean wasTroubled(String id) {
+        return assessments.get(id) instanceof Assessment.Troubled;
     }
 
     boolean isIdle() {
@@ -153,11 +177,13 @@ public final class ServiceMonitor {
         CallAssessments calls = new CallAssessments();
         new TreeMap<>(received)
                 .forEach((node, each) -> calls.add(node, each.report(), (now - each.atNanos()) / 1_000_000));
-        calls.assess(byService.values(), settings, id -> assessments.get(id) instanceof Assessment.Troubled, unixMillis)
+        calls.assess(byService.values(), settings, this::wasTroubled, id -> absences.holds(id, now), unixMillis)
                 .forEach(
                         (id, assessment) -> found.merge(id, assessment, (own, ofCalls) -> withCalls(id, own, ofCalls)));
         assessments = found;
+        absences.update(found, now);
         counted = byService;
+        countedKeys = byService.keySet().stream().map(ServiceId::key).collect(Collectors.toSet());
         called = calls.pairs();
         sites = byService.entrySet().stream()
                 .filter(service -> service.getValue().stream()
@@ -273,6 +299,11 @@ public final class ServiceMonitor {
     public SortedSet<ServiceId> servicesOn(NodeId node) {
         Hosted last = hosted.get(node);
         return last == null ? Collections.emptySortedSet() : Collections.unmodifiableSortedSet(last.services());
+    }
+
+    /** Whether some node reports its spans or its log, and not only its calls. */
+    boolean isCounted(String key) {
+        return countedKeys.contains(key);
     }
 
     Assessment assessment(ServiceRule rule, String key) {

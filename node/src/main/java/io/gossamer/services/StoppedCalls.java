@@ -24,14 +24,27 @@ final class StoppedCalls {
     /** The rate of a replica that has long gone fades, but does not reach zero. */
     private static final double IDLE_PER_SECOND = 0.01;
 
+    /** An older crash raises no new alert. */
+    private static final long FRESH_CRASH_MILLIS = 3_600_000;
+
     private static final double STEADY_SHARE = 0.75;
     private static final double STARVED_SHARE = 0.5;
 
     private StoppedCalls() {}
 
-    /** @param before whether the last evaluation found the caller absent */
+    /** @param before whether the caller has been found absent already */
     static Assessment assess(CallPair pair, List<CallPair> all, boolean before, long unixMillis) {
-        Calls stopped = decisiveStop(pair);
+        Assessment latest = assess(pair, decisiveStop(pair, before), all, before, unixMillis);
+        // An outage does not end because a further replica stops.
+        return latest instanceof Assessment.Recovering
+                ? oldestWithReason(pair.reports())
+                        .map(first -> assess(pair, first, all, before, unixMillis))
+                        .orElse(latest)
+                : latest;
+    }
+
+    private static Assessment assess(
+            CallPair pair, Calls stopped, List<CallPair> all, boolean before, long unixMillis) {
         if (stopped.getStoppedMillis() == 0) {
             return pair.recentPerSecond() > pair.usualPerSecond() / 4 ? new Assessment.Healthy(0) : Assessment.UNKNOWN;
         }
@@ -93,17 +106,33 @@ final class StoppedCalls {
         return pair.any(calls -> calls.getProtocol().equals("dns"));
     }
 
-    /** A replica that stopped earlier without a sign of trouble may have been retired, so its stop does not date the outage. */
-    private static Calls decisiveStop(CallPair pair) {
+    /** A replica that stopped long before the others may have been retired or replaced, so its stop does not date the outage. */
+    private static Calls decisiveStop(CallPair pair, boolean before) {
+        long latestMillis = pair.reports().stream()
+                .filter(calls -> calls.getStoppedMillis() > 0
+                        || (!before && calls.getUsualPerSecond() >= CallLimits.STEADY_PER_SECOND))
+                .mapToLong(Calls::getStoppedMillis)
+                .min()
+                .orElse(0);
         List<Calls> stops = pair.reports().stream()
-                .filter(calls -> calls.getStoppedMillis() > 0)
+                .filter(calls ->
+                        calls.getStoppedMillis() > 0 && calls.getStoppedMillis() - latestMillis < COMPARABLE_MILLIS)
+                .filter(calls -> before || !isOldCrash(calls))
                 .toList();
-        Comparator<Calls> byLength = Comparator.comparingLong(Calls::getStoppedMillis);
-        return stops.stream()
-                .filter(calls -> !calls.getStopReason().isEmpty())
-                .max(byLength)
-                .or(() -> stops.stream().min(byLength))
+        return oldestWithReason(stops)
+                .or(() -> stops.stream().min(Comparator.comparingLong(Calls::getStoppedMillis)))
                 .orElse(Calls.getDefaultInstance());
+    }
+
+    /** A node remembers a crash for a day, so that its alert goes on. It does not know whether the work has moved. */
+    private static boolean isOldCrash(Calls stopped) {
+        return stopped.getStopReason().endsWith(CallJudge.CRASHED) && stopped.getStoppedMillis() > FRESH_CRASH_MILLIS;
+    }
+
+    private static Optional<Calls> oldestWithReason(List<Calls> reports) {
+        return reports.stream()
+                .filter(calls -> !calls.getStopReason().isEmpty())
+                .max(Comparator.comparingLong(Calls::getStoppedMillis));
     }
 
     private static Symptom.Part part(NodeRequests node, Calls calls) {

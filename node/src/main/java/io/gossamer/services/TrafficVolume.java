@@ -88,6 +88,7 @@ final class TrafficVolume {
     private long burstEndAge;
 
     private @Nullable Drop drop;
+    private boolean collapseSaved;
 
     TrafficVolume(long stepMillis) {
         slotMillis = stepMillis * SymptomLimits.STEPS_PER_SLOT;
@@ -99,10 +100,41 @@ final class TrafficVolume {
         age = stored.hasVolume() ? stored.getVolume().getSlots() : habits.migrate(stored.getTraffic()) / slotMillis;
         Arrays.fill(variations, stored.getVolume().getVariation());
         variationWeight = (double) Math.min(HOUR, stored.getVolume().getSlots());
+        collapseSaved = stored.getVolume().hasCollapse();
     }
 
-    ServiceBaseline.Volume stored() {
-        return habits.stored().setSlots(age).setVariation(variations[0]).build();
+    /** Continues a collapse after a restart, or the few requests that are left would pass for the usual traffic. */
+    void resume(ServiceBaseline.Collapse collapse, long nowMillis) {
+        drop = new Drop();
+        drop.startMillis = nowMillis - collapse.getLastedMillis();
+        drop.excusedMillis = collapse.getExcusedMillis();
+        drop.expectedRate = collapse.getExpectedPerSecond() / 1e3;
+        drop.requests = collapse.getRequests();
+        started = true;
+        skipTo(nowMillis);
+    }
+
+    ServiceBaseline.Volume stored(long nowMillis) {
+        ServiceBaseline.Volume.Builder stored = habits.stored().setSlots(age).setVariation(variations[0]);
+        collapseSaved = hasCollapsed();
+        if (drop != null && collapseSaved) {
+            stored.getCollapseBuilder()
+                    .setLastedMillis(nowMillis - drop.startMillis)
+                    .setExcusedMillis(drop.excusedMillis)
+                    .setExpectedPerSecond((float) (1e3 * drop.expectedRate))
+                    .setRequests(drop.requests);
+        }
+        return stored.build();
+    }
+
+    /** Whether a collapse has begun or ended since {@link #stored} was called. */
+    boolean hasUnsavedCollapse() {
+        return hasCollapsed() != collapseSaved;
+    }
+
+    /** Whether it gets far too few requests, but some. */
+    private boolean hasCollapsed() {
+        return drop != null && drop.requests > 0;
     }
 
     boolean hasRunForAnHour() {

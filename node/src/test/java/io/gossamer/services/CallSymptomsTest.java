@@ -16,6 +16,7 @@ import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.ServiceId;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -925,6 +926,129 @@ class CallSymptomsTest {
                 .singleElement()
                 .asString()
                 .matches("worker .* to broker, whose other clients go on");
+    }
+
+    @Test
+    void aConsumerThatStoppedShortlyBeforeARestartPages() throws Exception {
+        CalledSystem system = after(1, QUEUE).run(50, PRODUCER).restart(20).run(20, PRODUCER);
+
+        assertThat(system.ripe()).singleElement().satisfies(symptom -> {
+            assertThat(symptom.summary()).matches("worker .* to broker, whose other clients go on");
+            assertThat(system.wallMillis() - symptom.onsetUnixMillis()).isBetween(80_000L, 100_000L);
+        });
+    }
+
+    @Test
+    void aConsumerThatWasRetiredBeforeARestartStaysQuiet() throws Exception {
+        CalledSystem system = after(1, QUEUE).run(400, each -> {}).run(200, PRODUCER);
+
+        assertThat(system.restart(20).run(400, PRODUCER).summaries()).isEmpty();
+    }
+
+    @Test
+    void theAlertOfALongStopOutlastsARestartOfItsNodeAndLeader() throws Exception {
+        staysAbsent(QUEUE, PRODUCER, PRODUCER);
+        Consumer<CalledSystem> wrongPort =
+                system -> system.pair(HOST, "h2:6380").fails(REFUSED, 1);
+        staysAbsent(QUERIES, wrongPort, wrongPort);
+        Consumer<CalledSystem> crashes = system -> {
+            long endMillis = system.wallMillis() - 1_000L * system.seconds;
+            Map<String, Long> remembered = system.seconds < 120 ? Map.of("worker", endMillis) : Map.of();
+            system.counter.useCrashes(() -> remembered);
+        };
+        staysAbsent(QUERIES, crashes, system -> {});
+    }
+
+    private static void staysAbsent(
+            Consumer<CalledSystem> healthy, Consumer<CalledSystem> broken, Consumer<CalledSystem> afterRestart)
+            throws ConfigException {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, healthy).run(600, broken);
+            assertThat(system.ripe()).as("seed %d", seed).hasSize(1);
+            Symptom absence = system.ripe().get(0);
+            system.firing = Set.of(absence.id());
+
+            system.restart(20).run(600, afterRestart.andThen(each -> assertThat(
+                            each.monitor.assessment(absence.rule(), absence.key()))
+                    .as("%s after %d s", absence.summary(), each.seconds)
+                    .isNotInstanceOf(Assessment.Healthy.class)));
+            assertThat(system.ripe()).extracting(Symptom::id).containsExactly(absence.id());
+            assertThat(system.run(60, healthy).monitor.assessment(absence.rule(), absence.key()))
+                    .isInstanceOf(Assessment.Healthy.class);
+        }
+    }
+
+    @Test
+    void aStopThatEndedWhileTheDaemonWasDownIsNotReported() throws Exception {
+        CalledSystem system = after(1, QUEUE).run(50, PRODUCER).restart(60);
+        system.raised.clear();
+
+        assertThat(system.run(2, PRODUCER).run(120, QUEUE).summaries()).isEmpty();
+    }
+
+    @Test
+    void aHangLastsForHoursAndAcrossARestart() throws Exception {
+        CalledSystem system = after(1, QUERIES);
+        long beganMillis = system.wallMillis();
+        Consumer<CalledSystem> hangs =
+                each -> each.pair("worker", "db").open(4, 0).waits(4, (each.wallMillis() - beganMillis) / 1e3);
+
+        assertThat(system.run(600, hangs).restart(20).run(40, hangs).ripe()).hasSize(1);
+        assertThat(system.run(7_200, hangs).ripe()).singleElement().satisfies(symptom -> assertThat(symptom.summary())
+                .contains("get no answer"));
+    }
+
+    @Test
+    void anOperationStaysStuckAcrossARestart() throws Exception {
+        Consumer<CalledSystem> reads =
+                each -> each.pair("worker", "db").protocol("postgresql").calls("SELECT", 20, 2);
+        CalledSystem system =
+                after(1, reads.andThen(each -> each.pair("worker", "db").calls("UPDATE", 4, 2)));
+        long beganMillis = system.wallMillis();
+        Consumer<CalledSystem> stuck = reads.andThen(
+                each -> each.pair("worker", "db").waits("UPDATE", (each.wallMillis() - beganMillis) / 1e3));
+
+        assertThat(system.run(600, stuck).restart(20).run(300, stuck).ripe())
+                .singleElement()
+                .satisfies(symptom -> assertThat(symptom.summary()).contains("UPDATE"));
+    }
+
+    @Test
+    void aSmallShareOfFailuresOutlastsARestart() throws Exception {
+        Consumer<CalledSystem> busy = each -> each.pair("worker", "db").calls(100, 2);
+        Consumer<CalledSystem> fails =
+                busy.andThen(each -> each.pair("worker", "db").fails(ERROR, "53100", "", "", 3.5));
+        CalledSystem system = after(1, busy).run(300, fails);
+        assertThat(system.ripe()).hasSize(1);
+
+        assertThat(system.restart(20).run(300, fails).ripe()).hasSize(1);
+        assertThat(system.run(600, busy).monitor.symptoms()).isEmpty();
+    }
+
+    @Test
+    void theAlertOfAConsumerEndsOnceAnotherHasTakenOver() throws Exception {
+        CalledSystem system = after(1, QUEUE).run(300, PRODUCER);
+        Symptom absence = system.ripe().get(0);
+        system.firing = Set.of(absence.id());
+
+        system.run(100, PRODUCER.andThen(each -> each.pair("worker2", "broker")
+                .calls(10, 90)
+                .open(1, 1)));
+
+        assertThat(system.monitor.assessment(absence.rule(), absence.key())).isInstanceOf(Assessment.Healthy.class);
+    }
+
+    @Test
+    void aTotalOutageWithTimeoutsIsNotGivenAsHalfOfOne() throws Exception {
+        CalledSystem system = after(1, QUERIES)
+                .run(60, each -> each.pair("worker", "db").waits(8, 3).fails(ERROR, "504", "", "", 5));
+
+        assertThat(system.ripe())
+                .filteredOn(symptom -> symptom.rule() == ServiceRule.ERRORS)
+                .singleElement()
+                .extracting(Symptom::summary)
+                .asString()
+                .startsWith("100% of calls from worker to db are lost");
     }
 
     @Test

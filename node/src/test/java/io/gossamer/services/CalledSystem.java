@@ -3,6 +3,7 @@ package io.gossamer.services;
 import io.gossamer.config.ConfigException;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.CallBaselines;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Draws the calls of one host, and passes them through the daemon's own judging and counting to a leader, in virtual time. */
@@ -125,8 +127,11 @@ final class CalledSystem implements Clock {
     final Map<String, Symptom> raised = new LinkedHashMap<>();
 
     final Map<String, Integer> raisedAfterSeconds = new LinkedHashMap<>();
-    final RequestCounter counter;
-    final ServiceMonitor monitor;
+    RequestCounter counter;
+    ServiceMonitor monitor;
+
+    /** The ids of the absences whose alerts fire. */
+    Set<String> firing = Set.of();
 
     /** Since the beginning of the present phase. */
     int seconds;
@@ -135,15 +140,25 @@ final class CalledSystem implements Clock {
     boolean incomplete;
 
     private final Random random;
+    private final ServiceAlertConfig config;
     private final Map<List<String>, Pair> pairs = new LinkedHashMap<>();
     private long elapsedSeconds;
 
     CalledSystem(long seed, Map<String, String> settings) throws ConfigException {
         random = new Random(seed);
-        ServiceAlertConfig config =
-                ConfigLoader.load(Optional.empty(), Map.of(), settings).section(ServiceAlertConfig.SECTION);
+        config = ConfigLoader.load(Optional.empty(), Map.of(), settings).section(ServiceAlertConfig.SECTION);
         counter = new RequestCounter(() -> config, this, Processes.UNKNOWN);
         monitor = new ServiceMonitor(() -> config, this);
+    }
+
+    /** The daemon is down for this long, and leads again afterwards. */
+    CalledSystem restart(int downSeconds) {
+        CallBaselines stored = counter.callBaselines();
+        elapsedSeconds += downSeconds;
+        counter = new RequestCounter(() -> config, this, Processes.UNKNOWN);
+        counter.restoreCalls(stored, window());
+        monitor = new ServiceMonitor(() -> config, this);
+        return this;
     }
 
     /** A callee with a dot in its name is outside the mesh, and NAME@NODE is a replica on another node. */
@@ -189,6 +204,7 @@ final class CalledSystem implements Clock {
                 monitor.receive(new NodeId(1, 1), report.counts().get().build());
             }
             monitor.evaluate();
+            monitor.useFiringAbsences(firing);
             for (Symptom symptom : ripe()) {
                 raised.putIfAbsent(symptom.id(), symptom);
                 raisedAfterSeconds.putIfAbsent(symptom.id(), seconds);

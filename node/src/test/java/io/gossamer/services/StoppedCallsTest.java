@@ -32,6 +32,33 @@ class StoppedCallsTest {
         assertThat(assess(calls(10, 3))).isInstanceOf(Assessment.Healthy.class);
     }
 
+    @Test
+    void theCrashOfAReplicaThatWasReplacedLongAgoDoesNotExplainALull() {
+        Calls crashed = calls(10, 0)
+                .setStoppedMillis(7_200_000)
+                .setStopReason("has ended after an error")
+                .build();
+        for (Calls.Builder successor : List.of(calls(10, 5), calls(10, 0).setStoppedMillis(45_000))) {
+            CallPair work = pair("worker", "store", crashed, successor.build());
+
+            assertThat(StoppedCalls.assess(work, List.of(work), false, NOW)).isInstanceOf(Assessment.Healthy.class);
+        }
+    }
+
+    @Test
+    void anOldCrashKeepsItsAlertWhenTheLastReplicaStopsButRaisesNoNewOne() {
+        Calls crashed = calls(10, 0)
+                .setStoppedMillis(7_200_000)
+                .setStopReason("has ended after an error")
+                .build();
+        for (Calls.Builder other : List.of(calls(0, 0), calls(10, 0).setStoppedMillis(45_000))) {
+            CallPair work = pair("worker", "store", crashed, other.build());
+
+            assertThat(StoppedCalls.assess(work, List.of(work), true, NOW)).isInstanceOf(Assessment.Troubled.class);
+            assertThat(StoppedCalls.assess(work, List.of(work), false, NOW)).isNotInstanceOf(Assessment.Troubled.class);
+        }
+    }
+
     private static Assessment assess(Calls.Builder remaining) {
         CallPair work = pair("worker", "store", RETIRED, remaining.build());
         CallPair polls = pair("worker", "broker", calls(10, 4).setPolls(true).build());

@@ -199,6 +199,34 @@ class SymptomsTest {
     }
 
     @Test
+    void refusalsStayFailuresAfterARestart() throws Exception {
+        start(6);
+        users.status = 401;
+        assertThat(services.run(300)).isPositive();
+        services.restart();
+        services.run(300);
+        assertThat(services.assessment(ServiceRule.ERRORS)).isInstanceOf(Assessment.Troubled.class);
+        users.status = 200;
+        services.run(300);
+        assertThat(services.assessment(ServiceRule.ERRORS)).isInstanceOf(Assessment.Healthy.class);
+    }
+
+    @Test
+    void aCollapseOutlastsARestart() throws Exception {
+        start(4);
+        services.process = Silence.Process.PROCESS_RUNNING;
+        services.run(1_800);
+        users.perSecond = 0.2;
+        assertThat(services.run(420)).isPositive();
+        services.restart();
+        services.run(300);
+        assertThat(symptom().summary()).matches("shop gets 9\\d% fewer requests than usual");
+        users.perSecond = 4;
+        services.run(30);
+        assertThat(services.assessment(ServiceRule.ABSENT)).isInstanceOf(Assessment.Healthy.class);
+    }
+
+    @Test
     void lessTrafficBesideALastingScannerIsNot() throws Exception {
         start(6);
         services.add(3).status = 404;

@@ -25,6 +25,9 @@ public final class CallJudge {
     /** Begins the reason of a stop whose caller starts again and again. */
     public static final String RECONNECTS = "keeps reconnecting to ";
 
+    /** Ends the reason of a stop whose caller has crashed. */
+    public static final String CRASHED = "has ended after an error";
+
     private record Key(CallParty.Kind kind, String caller, String callee) {
         static Key of(CallParty caller, CallParty callee) {
             return new Key(caller.getKind(), nameOf(caller), callee.getName());
@@ -38,12 +41,10 @@ public final class CallJudge {
     private final BiFunction<String, Double, Double> slowMillis;
     private final BiFunction<String, Double, Double> stalledMillis;
     private final Map<Key, PairBaseline> pairs = new LinkedHashMap<>();
+    private Set<String> running = Set.of();
     private Set<String> frozen = Set.of();
     private Supplier<Map<String, Long>> crashes = Map::of;
     private long uncounted;
-
-    /** Those that have stopped without a sign of trouble. They are not stored, or they would seem to stop anew with each restart. */
-    private Set<PairBaseline> ended = Set.of();
 
     /** Both give a threshold from a callee's name and the usual 95th percentile of a pair. */
     public CallJudge(BiFunction<String, Double, Double> slowMillis, BiFunction<String, Double, Double> stalledMillis) {
@@ -81,6 +82,9 @@ public final class CallJudge {
     }
 
     public synchronized void addSockets(SocketSample sample) {
+        running = sample.getInstancesList().stream()
+                .map(SocketSample.Instance::getName)
+                .collect(Collectors.toSet());
         frozen = sample.getInstancesList().stream()
                 .filter(SocketSample.Instance::getSuspended)
                 .map(SocketSample.Instance::getName)
@@ -91,21 +95,29 @@ public final class CallJudge {
         return CallBaselines.newBuilder()
                 .setAtMillis(unixMillis)
                 .addAllPairs(pairs.values().stream()
-                        .filter(pair -> pair.isEstablished() && !ended.contains(pair))
+                        .filter(PairBaseline::isEstablished)
                         .map(PairBaseline::stored)
                         .toList())
                 .build();
     }
 
-    /** Continues from an earlier run, unless that was long ago. */
-    public synchronized void restore(CallBaselines stored, CallWindow first) {
-        if (Math.abs(first.getAtMillis() - stored.getAtMillis()) < CallLimits.FORGOTTEN_MILLIS) {
+    /** The number of pairs that have stopped or hang. */
+    public synchronized long outages() {
+        return pairs.values().stream().filter(PairBaseline::hasOutage).count();
+    }
+
+    /** Continues from an earlier run, unless that was long ago. Returns whether it has. */
+    public synchronized boolean restore(CallBaselines stored, CallWindow first) {
+        long ageMillis = first.getAtMillis() - stored.getAtMillis();
+        boolean recent = Math.abs(ageMillis) < CallLimits.FORGOTTEN_MILLIS;
+        if (recent) {
             stored.getPairsList().stream()
                     .limit(CallLimits.PAIRS_MAX)
                     .forEach(pair -> pairs.put(
                             Key.of(pair.getCaller(), pair.getCallee()),
-                            new PairBaseline(pair, Math.max(1, first.getDurationMillis()))));
+                            new PairBaseline(pair, Math.max(1, first.getDurationMillis()), Math.max(0, ageMillis))));
         }
+        return recent;
     }
 
     /** Forgets the pairs of a caller or a callee. */
@@ -139,11 +151,6 @@ public final class CallJudge {
                 pair.isRecoveringUnknown() ? calls.withSuccesses(ofKnownCallers(pair, judged)) : calls);
         Set<PairBaseline> suspects = new HashSet<>();
         pairs.values().forEach(pair -> explainStop(pair, judged, suspects, window.getAtMillis()));
-        ended = judged.entrySet().stream()
-                .filter(each -> each.getValue().stop().stream()
-                        .anyMatch(stop -> stop.reason().isEmpty() && stop.lastedMillis() > CallLimits.RESTART_MILLIS))
-                .map(Map.Entry::getKey)
-                .collect(Collectors.toSet());
         pairs.values().forEach(pair -> pair.learn(window.getDurationMillis(), suspects.contains(pair)));
         pairs.values().removeIf(PairBaseline::isForgotten);
         return List.copyOf(judged.values());
@@ -213,12 +220,13 @@ public final class CallJudge {
         Optional<PairBaseline> trying = pairs.values().stream()
                 .filter(other -> other.retries.beganWith(stop.lastedMillis()) && mayBeCallerOf(other, pair))
                 .max(Comparator.comparing(other -> other.retries.failure().isPresent()));
-        Optional<String> crashed = crashed(pair.caller, nowMillis - stop.lastedMillis());
+        Optional<String> retries = pair.stopSigns.updateRetries(trying.map(CallJudge::describeRetries));
+        Optional<String> crashed =
+                pair.stopSigns.updateCrash(crashed(pair.caller, nowMillis - stop.lastedMillis()), running);
         String reason = frozen.contains(pair.caller.getProgram())
                 ? "is frozen"
-                : trying.map(CallJudge::describeRetries)
-                        .or(() -> crashed.map(program -> (program.equals(pair.caller.getProgram()) ? "" : program + " ")
-                                + "has ended after an error"))
+                : retries.or(() -> crashed.map(
+                                program -> (program.equals(pair.caller.getProgram()) ? "" : program + " ") + CRASHED))
                         .orElse("");
         judged.put(pair, own.with(new JudgedCalls.Stop(stop.lastedMillis(), reason, stop.awaitsWork(), crashed)));
         if (!reason.isEmpty() || (pair.polls() && !stop.awaitsWork())) {

@@ -40,6 +40,7 @@ final class PairBaseline {
     final CallParty caller;
     final Successes successes = new Successes();
     final Retries retries = new Retries();
+    final StopSigns stopSigns = new StopSigns();
 
     private final UsualFailures failures = new UsualFailures();
     private final Successes queueWrites = new Successes();
@@ -73,6 +74,8 @@ final class PairBaseline {
     private double earlierPerSecond;
 
     private long sinceBadMillis = CallLimits.ADOPTION_MILLIS;
+    private long sinceHangMillis = CallLimits.ADOPTION_MILLIS;
+    private long sinceSuspectMillis = CallLimits.ADOPTION_MILLIS;
 
     // The present window.
     private List<CallWindow.Pair> rows = List.of();
@@ -85,8 +88,11 @@ final class PairBaseline {
         callerNodes = List.of(caller.getNode());
     }
 
-    /** @param windowMillis the length of the windows that it was learned from */
-    PairBaseline(CallBaselines.Pair stored, long windowMillis) {
+    /**
+     * @param windowMillis the length of the windows that it was learned from
+     * @param ageMillis the time since it was stored
+     */
+    PairBaseline(CallBaselines.Pair stored, long windowMillis, long ageMillis) {
         this(stored.getCaller(), stored.getCallee());
         long millis = Math.max(1, Math.min((long) CallLimits.MEMORY_MILLIS, stored.getMillis()));
         learn(stored.getUsual(), millis);
@@ -94,9 +100,41 @@ final class PairBaseline {
         protocol = stored.getUsual().getProtocol();
         polling = stored.getPolling();
         workedMillis = stored.getWorkedMillis();
-        runningMillis = workedMillis;
+        runningMillis = workedMillis + ageMillis;
         runs = new Runs(millis);
         calls = Math.max(calls, CallLimits.ESTABLISHED_CALLS);
+        resumeOutage(stored, ageMillis);
+    }
+
+    private void resumeOutage(CallBaselines.Pair stored, long ageMillis) {
+        long lostMillis = Math.max(stored.getStoppedMillis(), stored.getHangingMillis());
+        if (lostMillis > 0) {
+            frozenMillis = lostMillis + ageMillis;
+            successes.resumeDrop(frozenMillis);
+            stopSigns.restore(stored);
+            sinceSuspectMillis = 0;
+        }
+        if (stored.getHangingMillis() > 0) {
+            sinceBadMillis = 0;
+            sinceHangMillis = 0;
+            earlierPerSecond = successes.usualPerSecond();
+        }
+        stored.getStuckMillisMap().forEach((name, millis) -> failures.stuck.resume(name, millis + ageMillis));
+    }
+
+    /** Whether it has a stop or a hang that a restart must not forget. */
+    boolean hasOutage() {
+        return stoppedMillis() + hangingMillis() > 0
+                || !failures.stuck.lastedMillis().isEmpty();
+    }
+
+    /** A younger stop begins anew after a restart, which may be that of its whole host. */
+    private long stoppedMillis() {
+        return hasStopped() && successes.dropMillis() >= CallLimits.RESTART_MILLIS ? successes.dropMillis() : 0;
+    }
+
+    private long hangingMillis() {
+        return sinceHangMillis <= CallLimits.TOGETHER_MILLIS ? successes.dropMillis() : 0;
     }
 
     CallBaselines.Pair stored() {
@@ -108,13 +146,19 @@ final class PairBaseline {
                 .setOneWay((int) Math.round(oneWay.usualPerSecond() * seconds));
         failures.store(usual, seconds);
         delays.store(usual);
-        return CallBaselines.Pair.newBuilder()
-                .setCaller(caller)
+        CallBaselines.Pair.Builder stored = CallBaselines.Pair.newBuilder();
+        if (stoppedMillis() > 0) {
+            stopSigns.store(stored);
+        }
+        return stored.setCaller(caller)
                 .setCallee(callee)
                 .setMillis((int) learnedMillis)
                 .setUsual(usual)
                 .setPolling((float) polling)
                 .setWorkedMillis(workedMillis)
+                .setStoppedMillis(stoppedMillis())
+                .setHangingMillis(hangingMillis())
+                .putAllStuckMillis(failures.stuck.lastedMillis())
                 .build();
     }
 
@@ -290,6 +334,7 @@ final class PairBaseline {
             failed = new Failures(0, failed.commonest(), "", 0);
         }
         int bad = failed.count() + delayed.stalled();
+        sinceHangMillis = delayed.hanging() > 0 ? 0 : sinceHangMillis + window.getDurationMillis();
         sinceBadMillis = bad > 0 ? 0 : sinceBadMillis + window.getDurationMillis();
         if (!window.getIncomplete()) {
             unlearned.add(new Window(
@@ -312,7 +357,7 @@ final class PairBaseline {
                 counts.getSucceeded() + (asks ? 0 : counts.getOneWay()),
                 failed,
                 delayed,
-                hasStopped()
+                hasStopped() && successes.isConfirmed()
                         ? Optional.of(new JudgedCalls.Stop(
                                 successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0, Optional.empty()))
                         : Optional.empty());
@@ -358,8 +403,12 @@ final class PairBaseline {
     /** Calls beside which others went on succeeding, such as those left over from an earlier outage, did not cause a later loss. */
     private boolean areWaitsOlderThanDrop() {
         long lostMillis = Math.max(successes.dropMillis(), sinceSuccessMillis);
-        return Latencies.countOver(counts.getWaits(), 1.25 * lostMillis + 2 * CallLimits.TOGETHER_MILLIS)
-                == Latencies.count(counts.getWaits());
+        double olderMillis = 1.25 * lostMillis + 2 * CallLimits.TOGETHER_MILLIS;
+        // The last bucket has no end, so its waits may be of any age.
+        long older = olderMillis < Latencies.endMillis(Latencies.BUCKETS - 2)
+                ? Latencies.countOver(counts.getWaits(), olderMillis)
+                : 0;
+        return older == Latencies.count(counts.getWaits());
     }
 
     private static long longWaits(CallCounts counts) {
@@ -438,6 +487,10 @@ final class PairBaseline {
      * @param suspect whether it is part of trouble that its own counts do not show
      */
     void learn(long millis, boolean suspect) {
+        sinceSuspectMillis = suspect ? 0 : sinceSuspectMillis + millis;
+        if (successes.dropMillis() == 0) {
+            stopSigns.clear();
+        }
         long bad = unlearned.stream().mapToLong(Window::bad).sum();
         long good = unlearned.stream()
                 .mapToLong(window -> window.counts().getSucceeded())
@@ -445,6 +498,7 @@ final class PairBaseline {
         boolean troubled = suspect
                 || (bad > 0 && bad >= CallLimits.BAD_SHARE_MIN * (bad + good))
                 || unlearned.stream().anyMatch(Window::lostOperation)
+                || (successes.dropMillis() > 0 && sinceSuspectMillis < CallLimits.RESTART_MILLIS)
                 || (successes.dropMillis() > 0 && sinceBadMillis < CallLimits.QUIET_ADOPTION_MILLIS);
         if (!troubled && hasCaughtUp()) {
             adopt();

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Finds an operation of one pair that hangs while the others work: its successes have stopped, and a call of it has waited since. */
@@ -41,6 +42,21 @@ final class StuckOperations {
     void store(CallCounts.Builder usual) {
         waitingShares.keySet().stream().filter(this::polls).forEach(name -> usual.addWaitingBuilder()
                 .setOperation(name));
+    }
+
+    /** By operation, for how long it has been stuck. */
+    Map<String, Long> lastedMillis() {
+        Map<String, Long> lasted = new TreeMap<>();
+        stuck.forEach(name -> stopped(name).ifPresent(successes -> lasted.put(name, successes.dropMillis())));
+        return lasted;
+    }
+
+    /** Continues after a restart. The call of an operation that is stuck has waited since before it. */
+    void resume(String operation, long lastedMillis) {
+        Optional.ofNullable(operations.get(operation)).ifPresent(successes -> {
+            successes.resumeDrop(lastedMillis);
+            stuck.add(operation);
+        });
     }
 
     private boolean polls(String operation) {

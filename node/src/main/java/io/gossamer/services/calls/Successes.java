@@ -35,6 +35,7 @@ final class Successes {
     private double ordinaryLostShare;
     private long dropMillis;
     private double deepestLostShare;
+    private double unconfirmedMillis;
 
     /** When errors were last seen in excess, as the age of the drop then; negative before it. */
     private long errorsAgeMillis = Long.MIN_VALUE / 2;
@@ -61,6 +62,7 @@ final class Successes {
         recentErrors = fading * recentErrors + excess;
         recentMillis = fading * recentMillis + millis;
         watchedShare = watched;
+        unconfirmedMillis = Math.max(0, unconfirmedMillis - millis);
         expectedSinceLast = count > 0 ? 0 : expectedSinceLast + watched * usualPerMilli * millis;
         ordinaryDropMillis *= Math.exp(-millis / HABIT_MILLIS);
         ordinaryLostShare *= Math.exp(-millis / HABIT_MILLIS);
@@ -102,6 +104,18 @@ final class Successes {
         return errorsForMillis <= CallLimits.TOGETHER_MILLIS
                 && recent / Math.max(1, recentMillis) < beforeErrorsPerMilli / 8
                 && watchedShare * beforeErrorsPerMilli * errorsForMillis >= 2 * EXPECTED_MIN;
+    }
+
+    /** Continues a drop that began before a restart. */
+    void resumeDrop(long lastedMillis) {
+        dropMillis = lastedMillis;
+        recentMillis = RECENT_MILLIS;
+        unconfirmedMillis = Math.max(RECENT_MILLIS, Math.min(CallLimits.TOGETHER_MILLIS, EXPECTED_MIN / usualPerMilli));
+    }
+
+    /** Whether a resumed drop has been watched for long enough to know that it goes on. */
+    boolean isConfirmed() {
+        return unconfirmedMillis <= 0;
     }
 
     void learn(double count, long millis) {
