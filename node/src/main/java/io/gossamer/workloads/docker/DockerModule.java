@@ -154,12 +154,16 @@ public final class DockerModule implements NodeModule {
     }
 
     private void check(DockerWatcher docker) {
+        RaftView raft = replication.consensus().view();
+        // Without a leader, the replicated state may be an old snapshot.
+        if (raft.leader().isPresent()) {
+            docker.tracker.useOpenAlerts(replication.control().view().open().values());
+        }
         WorkloadReport report = docker.check(context.config());
         confirmLogs();
         long now = context.clock().monotonicNanos();
         seenNanos = docker.tracker.isCurrent() ? now : seenNanos;
         docker.pods.setWatched(isHeard() && now - seenNanos < UNSEEN_NANOS);
-        RaftView raft = replication.consensus().view();
         if (raft.leader().isEmpty()
                 || (withoutWording(report).equals(reported)
                         && raft.term() == reportedTerm

@@ -199,7 +199,10 @@ public final class KubernetesModule implements NodeModule {
                     ? Optional.of(new ClusterWatcher(api, context.clock(), reports, changes::record))
                     : Optional.empty();
         }
-        cluster.ifPresent(watcher -> watcher.check(context.config(), config().ignored()));
+        cluster.ifPresent(watcher -> watcher.check(
+                context.config(),
+                config().ignored(),
+                replication.control().view().open().values()));
     }
 
     private List<String> problems() {

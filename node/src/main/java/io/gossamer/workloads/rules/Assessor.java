@@ -42,13 +42,14 @@ final class Assessor {
             Stream<Workload> workloads,
             Collection<ClusterNode> nodes,
             WorkloadRules rules,
+            OpenAlerts open,
             Function<WorkloadId, String> services,
             long nowNanos) {
         Map<Workload, List<Trouble>> troubled = new HashMap<>();
         workloads.forEach(workload -> troubled.put(workload, rules.check(workload)));
         nodes.forEach(node -> troubled.put(new Workload(WorkloadId.ofNode(node.name())), rules.check(node)));
         Map<WorkloadId, SortedSet<String>> dependants = failingDependants(troubled);
-        addNeeded(troubled, rules, nowNanos);
+        addNeeded(troubled, rules, open, nowNanos);
         troubled.values().removeIf(List::isEmpty);
         time(troubled, rules.draining(), nowNanos);
         Map<WorkloadId, Long> downNanos = downSince(troubled);
@@ -57,21 +58,24 @@ final class Assessor {
             Optional<Trouble> due = troubles.stream()
                     .filter(trouble -> (nowNanos - since(workload, trouble)) / 1e9 >= trouble.patienceSeconds())
                     .findFirst();
+            String summary = due.map(
+                            trouble -> rules.sentence(workload, trouble) + neededBy(dependants.get(workload.id)))
+                    .orElse("");
+            List<String> ofPod = due.flatMap(Trouble::pod)
+                    .map(pod ->
+                            evidence(workload, pod, rules.reports().apply(pod).getLastLinesList()))
+                    .orElse(List.of());
             found.put(
                     workload.id.key(),
                     new Assessment(
                             workload.id,
                             troubles.stream().map(Trouble::rule).collect(Collectors.toSet()),
                             due.map(Trouble::rule),
-                            due.map(trouble ->
-                                            rules.sentence(workload, trouble) + neededBy(dependants.get(workload.id)))
-                                    .orElse(""),
-                            due.flatMap(Trouble::pod)
-                                    .map(pod -> evidence(
-                                            workload,
-                                            pod,
-                                            rules.reports().apply(pod).getLastLinesList()))
-                                    .orElse(List.of()),
+                            summary,
+                            due.isEmpty()
+                                    ? List.of()
+                                    : Stream.concat(ofPod.stream(), cutOffEvidence(workload, summary))
+                                            .toList(),
                             services.apply(workload.id),
                             downWith(workload, downNanos)));
         });
@@ -102,7 +106,7 @@ final class Assessor {
     }
 
     /** A planned stop is an outage once it brings down a dependant.  */
-    private void addNeeded(Map<Workload, List<Trouble>> troubled, WorkloadRules rules, long nowNanos) {
+    private void addNeeded(Map<Workload, List<Trouble>> troubled, WorkloadRules rules, OpenAlerts open, long nowNanos) {
         Map<WorkloadId, Long> missedNanos = new HashMap<>();
 
         troubled.forEach((workload, troubles) -> troubles.stream()
@@ -119,7 +123,11 @@ final class Assessor {
                 return troubles;
             }
             long missedMillis = rules.nowMillis() - (nowNanos - missed) / 1_000_000;
-            boolean known = DOWN.stream().anyMatch(each -> sinceNanos.containsKey(new Key(workload.id, each)));
+            // The times start again after a restart or a loss of sight. Then only the alert links an old stop to the
+            // outage.
+            boolean known = DOWN.stream()
+                    .anyMatch(
+                            each -> sinceNanos.containsKey(new Key(workload.id, each)) || open.has(each, workload.id));
             if (workload.desired() == 0
                     && workload.pods.stream()
                             .anyMatch(pod -> pod.phase().equals(Pod.STOPPED)
@@ -182,6 +190,15 @@ final class Assessor {
                 })
                 .map(WorkloadId::key)
                 .toList();
+    }
+
+    /** The alert must name a Service that is cut off even while its summary is about other trouble, or a new leader would miss it. */
+    private static Stream<String> cutOffEvidence(Workload workload, String summary) {
+        return workload.cutOffServices.stream()
+                .sorted()
+                .map(OpenAlerts::cutOffText)
+                .filter(text -> !summary.contains(text))
+                .limit(3);
     }
 
     private static List<String> evidence(Workload workload, Pod pod, List<String> lines) {

@@ -50,6 +50,16 @@ public final class ClusterState {
         index = new ServiceIndex(List.of());
     }
 
+    /** Stands in for the state before the first listing, which cannot show whose a Service is if it selects nothing. */
+    static ClusterState recalledFrom(OpenAlerts alerts) {
+        ClusterState recalled = new ClusterState();
+        alerts.cutOffServices().forEach((name, id) -> {
+            recalled.behindServices.put(name, id);
+            recalled.workloads.put(id, new Workload(id));
+        });
+        return recalled;
+    }
+
     /** @param before remembers where workloads ran, and what services selected */
     public ClusterState(Listing listing, ClusterState before) {
         index = new ServiceIndex(listing.services());
@@ -149,6 +159,7 @@ public final class ClusterState {
             service.aliases().forEach(alias -> servicesByAlias
                     .computeIfAbsent(alias, first -> new ArrayList<>(1))
                     .add(service));
+            boolean selectsWorkload = behindServices.containsKey(name);
             // A changed selector or label can cut a service off from its workload. One for a single pod or role just
             // goes with a scale-down.
             Workload former = before.workloads.get(before.behindServices.get(name));
@@ -165,6 +176,9 @@ public final class ClusterState {
             Workload behind = workloads.get(behindServices.get(name));
             if (behind != null && !served.contains(name) && behind.desired() > 0) {
                 behind.unserved = Optional.of(service);
+                if (!selectsWorkload && !behind.expected) {
+                    behind.cutOffServices.add(service.name());
+                }
             }
         }
     }

@@ -28,6 +28,9 @@ public final class Workload {
     /** One of its services that has no ready pod at all. */
     Optional<ClusterService> unserved = Optional.empty();
 
+    /** The names of its services that select none of its pods any more, and have no other ready pod. */
+    final List<String> cutOffServices = new ArrayList<>(0);
+
     /** Whether a service selects it. */
     boolean hasService;
 

@@ -83,7 +83,7 @@ public record WorkloadDetector(HostRule kind, RuleDefinition definition, List<Tr
                         .toList());
     }
 
-    private static Map<String, String> labels(Assessment found) {
+    static Map<String, String> labels(Assessment found) {
         WorkloadId id = found.id();
         Map<String, String> labels = new TreeMap<>(
                 id.kind().equals("Node")

@@ -204,7 +204,7 @@ record WorkloadRules(
                 rule,
                 "has no ready endpoint" + pod.map(revisions).orElse("") + ": "
                         + (cutOff
-                                ? "the service " + workload.unserved.get().name() + " selects none of its pods"
+                                ? OpenAlerts.cutOffText(workload.unserved.get().name())
                                 : reason(workload, pod)),
                 pod,
                 broken ? sustain(rule) : rule.parameter(config, "starting_seconds")));

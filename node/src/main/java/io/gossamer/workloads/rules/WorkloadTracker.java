@@ -2,6 +2,7 @@ package io.gossamer.workloads.rules;
 
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.inventory.HostWatchConfig;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.PodReport;
 import io.gossamer.time.Clock;
@@ -13,6 +14,7 @@ import io.gossamer.topology.Source;
 import io.gossamer.topology.WorkloadStates;
 import io.gossamer.workloads.model.Pod;
 import io.gossamer.workloads.model.WorkloadId;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +40,7 @@ public final class WorkloadTracker implements Source {
     private volatile ClusterState state = ClusterState.EMPTY;
     private volatile Map<String, Assessment> assessments = Map.of();
     private volatile Map<WorkloadId, Outage> outages = Map.of();
+    private volatile OpenAlerts openAlerts = OpenAlerts.NONE;
     private volatile boolean current;
 
     /** @param reports gives what a pod's node knows of it */
@@ -47,9 +50,15 @@ public final class WorkloadTracker implements Source {
         rollouts = new Rollouts(changes, this::serviceOf);
     }
 
+    /** Takes the mesh's open alerts, so that trouble from before a restart or a change of leader is still recognized. */
+    public void useOpenAlerts(Collection<AlertRecord> alerts) {
+        openAlerts = new OpenAlerts(alerts);
+    }
+
     /** Returns the service names of the workloads that are gone. */
     public List<String> update(ClusterState.Listing listing) {
-        ClusterState next = new ClusterState(listing, state);
+        ClusterState next =
+                new ClusterState(listing, state.workloads.isEmpty() ? ClusterState.recalledFrom(openAlerts) : state);
         List<String> gone = state.workloads.keySet().stream()
                 .filter(id -> !id.isJob() && !next.workloads.containsKey(id))
                 .map(this::serviceOf)
@@ -91,6 +100,7 @@ public final class WorkloadTracker implements Source {
                         .noneMatch(pattern -> HostWatchConfig.matches(pattern, workload.id.path()))),
                 state.nodes.values(),
                 rules,
+                openAlerts,
                 this::serviceOf,
                 clock.monotonicNanos());
         current = true;

@@ -6,7 +6,9 @@ import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.host.resources.BlindSources;
+import io.gossamer.inventory.HostRule;
 import io.gossamer.inventory.Pods;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.WorkloadReport;
@@ -15,6 +17,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.text.CredentialMasker;
 import io.gossamer.time.ManualClock;
 import io.gossamer.workloads.docker.helper.HelperFiles;
+import io.gossamer.workloads.model.WorkloadId;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Files;
@@ -237,6 +240,42 @@ class DockerWatcherTest {
                         container("db", "status: exited, changedMillis: NOW, exitPlanned: true")))
                 .contains("shop/db on h1 was stopped; also down: mail, pdf");
         assertThat(needs()).isEqualTo(Map.of("db", 0, "mail", 1, "pdf", 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, started", "false, started", "true, removed", "false, not needed"})
+    void aStoppedDependencyKeepsItsAlertAfterARestartOrALossOfSight(
+            boolean restart, String ending, @TempDir Path directory) throws Exception {
+        String page = "shop/db on h1 was stopped; also down: web";
+        String stopped = "status: exited, changedMillis: NOW, exitPlanned: true";
+        String web = container("web", "health: unhealthy, depends_on: db");
+        String db = container("db", stopped);
+        assertThat(alertsWithin(600, web, db)).contains(page);
+        if (restart) {
+            create(directory);
+        } else {
+            clock.advance(Duration.ofMinutes(1).toNanos());
+            assertThat(needs()).isEmpty();
+        }
+
+        watcher.tracker.useOpenAlerts(List.of(unavailable("db", "h2"), unavailable("web", "h1")));
+        assertThat(alertsWithin(60, web, db)).doesNotContain(page);
+        watcher.tracker.useOpenAlerts(List.of(unavailable("db", "h1"), unavailable("web", "h1")));
+        assertThat(alertsWithin(60, web, db)).contains(page);
+
+        switch (ending) {
+            case "started" -> alertsWithin(10, web, container("db", "restarts: 0"));
+            case "removed" -> alertsWithin(10, web, container("db", stopped + ", removedMillis: NOW"));
+            default -> alertsWithin(10, container("web", "health: healthy, depends_on: db"), db);
+        }
+        assertThat(needs()).doesNotContainKey("db");
+    }
+
+    private static AlertRecord unavailable(String service, String host) {
+        return AlertRecord.newBuilder()
+                .setRule(HostRule.WORKLOAD_UNAVAILABLE.label())
+                .setKey(new WorkloadId("shop", "Compose", service, host).key())
+                .build();
     }
 
     @Test

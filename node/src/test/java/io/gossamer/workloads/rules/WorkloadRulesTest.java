@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.inventory.HostRule;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.EvidenceRecord;
 import io.gossamer.proto.PodReport;
+import io.gossamer.proto.StateMoment;
 import io.gossamer.time.ManualClock;
 import io.gossamer.workloads.model.ClusterNode;
 import io.gossamer.workloads.model.ClusterService;
@@ -117,7 +120,12 @@ class WorkloadRulesTest {
         for (long second = 0; second < 7_200; second += 10) {
             WorkloadRules rules = new WorkloadRules(config, NOW + 1000 * second, draining, pod -> report, pod -> "");
             for (Assessment found : assessor.assess(
-                            state.workloads.values().stream(), nodes, rules, WorkloadId::name, second * 1_000_000_000)
+                            state.workloads.values().stream(),
+                            nodes,
+                            rules,
+                            OpenAlerts.NONE,
+                            WorkloadId::name,
+                            second * 1_000_000_000)
                     .values()) {
                 if (found.due().isPresent()) {
                     return second + " " + found.summary();
@@ -174,6 +182,74 @@ class WorkloadRulesTest {
         selector = Map.of("app", "kart");
         assertThat(firstAlert(pod(CART, true, "")))
                 .isEqualTo("30 shop/cart has no ready endpoint: the service cart selects none of its pods");
+    }
+
+    /** With a pod that is not ready, the summary is about that pod. */
+    @ParameterizedTest
+    @CsvSource({"true, repaired", "false, repaired", "true, deleted", "true, scaled to zero"})
+    void aNewLeaderKeepsTheAlertOfAWrongSelectorUntilItIsOver(boolean allReady, String ending) throws Exception {
+        ManualClock clock = new ManualClock();
+        Pod ready = pod(CART, true, "");
+        Pod second = pod(CART, allReady, "", container(0, NOW, Optional.empty()));
+        List<ClusterService> right = List.of(service("front", "cart"), service("unused", "other"));
+        List<ClusterService> wrong = List.of(service("front", "kart"), service("unused", "other"));
+        WorkloadTracker former = leader(clock);
+        assertThat(troubleOf(former, clock, right, ready, ready)).isEmpty();
+        Assessment found = troubleOf(former, clock, wrong, ready, second).orElseThrow();
+        AlertRecord.Builder alert = AlertRecord.newBuilder()
+                .setRule(found.due().orElseThrow().label())
+                .setKey(CART.key())
+                .setSummary(found.summary())
+                .putAllLabels(WorkloadDetector.labels(found));
+        found.evidence()
+                .forEach(text -> alert.addEvidence(EvidenceRecord.newBuilder().setStatement(text)));
+        AlertRecord firing = alert.build();
+        AlertRecord resolving =
+                alert.setClearSince(StateMoment.getDefaultInstance()).build();
+
+        assertThat(troubleOf(leader(clock), clock, wrong, ready, ready)).isEmpty();
+        assertThat(troubleOf(leader(clock, resolving), clock, wrong, ready, ready))
+                .isEmpty();
+        assertThat(troubleOf(leader(clock, firing), clock, right, ready, ready)).isEmpty();
+
+        WorkloadTracker next = leader(clock, firing);
+        assertThat(troubleOf(next, clock, wrong, ready, ready).map(Assessment::summary))
+                .contains("shop/cart has no ready endpoint: the service front selects none of its pods");
+        Optional<Assessment> after =
+                switch (ending) {
+                    case "repaired" -> troubleOf(next, clock, right, ready, ready);
+                    case "deleted" -> troubleOf(next, clock, List.of(service("unused", "other")), ready, ready);
+                    default -> troubleOf(next, clock, wrong);
+                };
+        assertThat(after).isEmpty();
+    }
+
+    private static ClusterService service(String name, String app) {
+        return new ClusterService("shop", name, List.of(), Map.of(), Map.of("app", app), Map.of());
+    }
+
+    private WorkloadTracker leader(ManualClock clock, AlertRecord... open) {
+        WorkloadTracker tracker = new WorkloadTracker(clock, pod -> report, change -> {});
+        tracker.useOpenAlerts(List.of(open));
+        return tracker;
+    }
+
+    /** What is wrong with the cart after six minutes in which it has all the pods that it wants. */
+    private static Optional<Assessment> troubleOf(
+            WorkloadTracker tracker, ManualClock clock, List<ClusterService> services, Pod... pods) throws Exception {
+        GossamerConfig config = ConfigLoader.load(Optional.empty(), Map.of(), Map.of());
+        for (int minute = 0; minute <= 6; minute++) {
+            tracker.update(new ClusterState.Listing(
+                    List.of(pods),
+                    List.of(new Controller(CART, 0, pods.length, "7", List.of(), LABELS, false, false, "")),
+                    List.of(),
+                    services,
+                    List.of(),
+                    List.of()));
+            tracker.assess(config, List.of());
+            clock.advance(60_000_000_000L);
+        }
+        return Optional.ofNullable(tracker.assessments().get(CART.key()));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.gossamer.workloads.kubernetes.cluster;
 
 import io.gossamer.config.GossamerConfig;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.WorkloadsReply;
 import io.gossamer.proto.WorkloadsRequest;
@@ -95,7 +96,8 @@ public final class ClusterWatcher implements AutoCloseable {
     }
 
     /** @param ignored patterns of NAMESPACE/NAME */
-    public void check(GossamerConfig config, List<String> ignored) {
+    public void check(GossamerConfig config, List<String> ignored, Collection<AlertRecord> openAlerts) {
+        tracker.useOpenAlerts(openAlerts);
         if (!required.stream().allMatch(Feed::isCurrent)
                 || (!argoSets.hasListed() && argoSets.problem().isEmpty())) {
             tracker.loseSight();
