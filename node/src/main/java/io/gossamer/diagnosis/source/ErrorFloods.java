@@ -23,8 +23,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Finds the followed programs that keep logging a new error. For one thread. */
 public final class ErrorFloods {
@@ -68,6 +68,9 @@ public final class ErrorFloods {
     /** A flood has ended once its lines are less than this many times as frequent as before it. */
     private static final double END_FACTOR = 3;
 
+    /** Longer than the gaps of a slow flood, and shorter than the time for which a cause that has ended still covers a flood. */
+    private static final long RESUMED_QUIET_MILLIS = 90_000;
+
     /** @param usualLines the number of lines that a window had before */
     private record Flood(
             Timeline timeline, long foundMillis, long windowMillis, double usualLines, HostCondition condition) {}
@@ -89,9 +92,8 @@ public final class ErrorFloods {
 
     /** @param open the host's open alerts, whose floods go on after a restart of the daemon */
     public List<HostCondition> find(long nowMillis, Supplier<List<HostCondition>> open) {
-        Set<String> resumed = nowMillis - startMillis > WATCHED_MILLIS_MIN
-                ? Set.of()
-                : open.get().stream().map(HostCondition::getId).collect(Collectors.toSet());
+        Map<String, HostCondition> resumed = resumable(nowMillis, open);
+        Map<String, Long> heardMillis = new HashMap<>();
         habits.values().removeIf(habit -> nowMillis - habit.lastMillis() > HABIT_MILLIS || habits.size() > HABITS_MAX);
         Map<String, Flood> found = new TreeMap<>();
         Set<Timeline> judged = new HashSet<>();
@@ -99,10 +101,13 @@ public final class ErrorFloods {
             Flood known = floods.get(pattern.program());
             if (known == null) {
                 if (!found.containsKey(pattern.program()) && isOwnFailure(pattern)) {
-                    boolean wasOpen = !resumed.isEmpty() && resumed.contains(id(pattern));
-                    flood(pattern, pattern.timeline(), wasOpen, nowMillis)
+                    Optional<HostCondition> alert = alertAbout(pattern, resumed);
+                    alert.ifPresent(each ->
+                            heardMillis.merge(each.getId(), pattern.timeline().lastMillis(), Math::max));
+                    alert.flatMap(each -> resume(pattern, each, nowMillis))
+                            .or(() -> flood(pattern, pattern.timeline(), nowMillis))
                             .or(() -> speaksForItsTopic(pattern) && judged.add(pattern.related())
-                                    ? flood(pattern, pattern.related(), false, nowMillis)
+                                    ? flood(pattern, pattern.related(), nowMillis)
                                     : Optional.empty())
                             .or(() -> retries(pattern, nowMillis))
                             .ifPresent(flood -> found.put(pattern.program(), flood));
@@ -117,7 +122,66 @@ public final class ErrorFloods {
         });
         floods.clear();
         floods.putAll(found);
-        return found.values().stream().map(Flood::condition).toList();
+        found.values().forEach(flood -> resumed.remove(flood.condition().getId()));
+        // A slow flood needs up to its whole window to show again.
+        Stream<HostCondition> awaited = resumed.values().stream()
+                .filter(alert -> nowMillis - startMillis < countedMillis(alert)
+                        && nowMillis - heardMillis.getOrDefault(alert.getId(), startMillis) < RESUMED_QUIET_MILLIS)
+                .map(ErrorFloods::asReported);
+        return Stream.concat(found.values().stream().map(Flood::condition), awaited)
+                .toList();
+    }
+
+    /** The open floods by id, until a flood with the same window could have been found since the start. So all are from before it. */
+    private Map<String, HostCondition> resumable(long nowMillis, Supplier<List<HostCondition>> open) {
+        Map<String, HostCondition> alerts = new TreeMap<>();
+        long windowMillis = nowMillis - startMillis - WATCHED_MILLIS_MIN;
+        if (windowMillis < Collections.max(WINDOWS_MILLIS)) {
+            open.get().stream()
+                    .filter(alert ->
+                            alert.getRule().equals(HostRule.ERROR_FLOOD.label()) && windowMillis < countedMillis(alert))
+                    .forEach(alert -> alerts.put(alert.getId(), alert));
+        }
+        return alerts;
+    }
+
+    /** The time over which an alert's lines were counted. */
+    private static long countedMillis(HostCondition alert) {
+        String seconds = alert.getLabelsOrDefault(SymptomAlerts.WINDOW_LABEL, "");
+        return seconds.matches("\\d{1,4}") ? 1000 * Long.parseLong(seconds) : Collections.min(WINDOWS_MILLIS);
+    }
+
+    /** A program's usual errors of another meaning must not continue its alert. */
+    private Optional<HostCondition> alertAbout(LogSource.LogPattern pattern, Map<String, HostCondition> alerts) {
+        return Optional.ofNullable(alerts.isEmpty() ? null : alerts.get(id(pattern)))
+                .filter(alert -> ErrorMeaning.of(alert.getSummary())
+                        .equals(ErrorMeaning.of(describe(pattern, 0).getSummary())));
+    }
+
+    /** Continues a flood in the window that it had. Any error may share a topic with it, so a topic needs more lines than one message. */
+    private Optional<Flood> resume(LogSource.LogPattern pattern, HostCondition alert, long nowMillis) {
+        long counted = countedMillis(alert);
+        long window = WINDOWS_MILLIS.stream()
+                .filter(each -> each >= counted)
+                .findFirst()
+                .orElse(Collections.max(WINDOWS_MILLIS));
+        boolean ofTopic = !goesOn(pattern.timeline(), window, nowMillis)
+                && speaksForItsTopic(pattern)
+                && pattern.related().countSince(nowMillis - window) >= LINES_MIN / 2;
+        Timeline lines = ofTopic ? pattern.related() : pattern.timeline();
+        return goesOn(lines, window, nowMillis)
+                ? Optional.of(new Flood(lines, nowMillis, window, 0, describe(pattern, counted)))
+                : Optional.empty();
+    }
+
+    /** An open alert without what the leader has added to it. */
+    private static HostCondition asReported(HostCondition alert) {
+        HostCondition.Builder own =
+                HostRule.ERROR_FLOOD.condition(alert.getId(), alert.getSubject(), alert.getSummary());
+        Stream.of("program", SymptomAlerts.WINDOW_LABEL)
+                .filter(alert::containsLabels)
+                .forEach(name -> own.putLabels(name, alert.getLabelsOrThrow(name)));
+        return own.build();
     }
 
     /** A line that has ceased while others of its meaning go on belongs to an earlier fault. */
@@ -125,15 +189,15 @@ public final class ErrorFloods {
         return pattern.related().lastMillis() - pattern.timeline().lastMillis() <= CauseThresholds.QUIET_MILLIS;
     }
 
-    private Optional<Flood> flood(LogSource.LogPattern pattern, Timeline lines, boolean wasOpen, long nowMillis) {
+    private Optional<Flood> flood(LogSource.LogPattern pattern, Timeline lines, long nowMillis) {
         return WINDOWS_MILLIS.stream()
-                .filter(window -> goesOn(lines, window, nowMillis) && (wasOpen || isNewFlood(lines, window, nowMillis)))
+                .filter(window -> goesOn(lines, window, nowMillis) && isNewFlood(lines, window, nowMillis))
                 .findFirst()
                 .map(window -> new Flood(
                         lines,
                         nowMillis,
                         window,
-                        wasOpen ? 0 : window * usualRate(lines, nowMillis - window, nowMillis),
+                        window * usualRate(lines, nowMillis - window, nowMillis),
                         describe(pattern, window)));
     }
 

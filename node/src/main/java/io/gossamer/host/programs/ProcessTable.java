@@ -143,6 +143,12 @@ final class ProcessTable {
         }
     }
 
+    /** As of the latest refresh. */
+    boolean isRunning(int pid) {
+        ProcessEntry process = processes.get(pid);
+        return process != null && !process.gone;
+    }
+
     /** Reads one process again, and marks it as gone if it has ended. */
     void update(ProcessEntry process) {
         if (!process.gone && read(process.pid, process) == null) {

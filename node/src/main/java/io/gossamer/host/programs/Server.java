@@ -89,6 +89,9 @@ final class Server {
 
     long troubleNanos;
 
+    /** Whether its alert is about a crash loop from before this daemon started, whose crashes {@link #crashNanos} lacks. */
+    boolean resumedLoop;
+
     Server(String id, String name) {
         this.id = id;
         this.name = name;

@@ -27,6 +27,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,11 @@ final class ServerTracker {
     private static final long RECOVERY_NANOS = Duration.ofSeconds(20).toNanos();
     /** A stopped server is listed, and can return as the same one, for this long. */
     private static final long STOPPED_KEPT_NANOS = Duration.ofHours(1).toNanos();
+
+    /** Names a worker that has outlived its main process, and its listener, as "PID:INODE". A restarted daemon finds them by it. */
+    private static final String WORKER_LABEL = "worker";
+
+    private static final Pattern WORKER = Pattern.compile("(\\d{1,9}):(\\d{1,18})");
 
     /** The circumstances of one scan. */
     record Scan(HostWatchConfig config, long nanos, long millis, boolean full, boolean oomKill) {}
@@ -401,6 +408,9 @@ final class ServerTracker {
         if (isFailure(server, exit, scan) && !exits.isLeftToPlatform(server.scope)) {
             server.crashNanos.add(server.lostNanos);
             server.lastCrash = exit;
+            if (server.resumedLoop) {
+                server.troubleNanos = scan.nanos();
+            }
         }
         if (server.established) {
             transitions.accept(new Transition(server, exit, atMillis, true));
@@ -503,6 +513,7 @@ final class ServerTracker {
 
     private void judge(Server server, Scan scan) {
         server.crashNanos.removeIf(at -> scan.nanos() - at > LOOP_WINDOW_NANOS);
+        server.resumedLoop &= server.problem != null;
         if (!server.established
                 || server.matches(scan.config().ignored())
                 || (server.process != null
@@ -529,10 +540,27 @@ final class ServerTracker {
                             found.uid());
         } else if (server.listening == null && !Exit.PLANNED.equals(server.exit)) {
             server.troubleNanos = scan.nanos(); // down again, and still within its grace
+        } else if (earlier != null && isLeftToWorker(server, earlier.condition())) {
+            server.troubleNanos = scan.nanos(); // its main process crashed before this daemon started
         } else if (scan.nanos() - server.troubleNanos
-                >= (server.crashNanos.size() > 1 ? PATIENCE_NANOS : RECOVERY_NANOS)) {
+                >= (server.crashNanos.size() > 1 || server.resumedLoop ? PATIENCE_NANOS : RECOVERY_NANOS)) {
             server.problem = null;
         }
+    }
+
+    /** Whether the worker that an alert names still runs, and the server still has the listener that it was left with. */
+    private boolean isLeftToWorker(Server server, HostCondition alert) {
+        Matcher worker = WORKER.matcher(alert.getLabelsOrDefault(WORKER_LABEL, ""));
+        return worker.matches()
+                && server.listening != null
+                && server.listenerInodes.contains(Long.parseLong(worker.group(2)))
+                && table.isRunning(Integer.parseInt(worker.group(1)));
+    }
+
+    /** An alert keeps its first rule, so that of a loop may be another. */
+    static boolean isCrashLoop(HostCondition alert) {
+        return alert.getRule().equals(HostRule.PROGRAM_CRASH_LOOP.label())
+                || alert.getSummary().contains(" keeps exiting: ");
     }
 
     private @Nullable ProgramProblem absence(Server server, Scan scan) {
@@ -626,6 +654,7 @@ final class ServerTracker {
                 .putLabels("program", server.name)
                 .putLabels("ports", server.portList())
                 .putAllLabels(unitLabel(server.scope))
+                .putAllLabels(workerLabel(server))
                 .build();
         return new ProgramProblem(
                 condition,
@@ -637,6 +666,13 @@ final class ServerTracker {
 
     private static Map<String, String> unitLabel(Scope scope) {
         return scope.unit().isEmpty() || scope.isSession() ? Map.of() : Map.of(UnitTracker.LABEL, scope.unit());
+    }
+
+    private static Map<String, String> workerLabel(Server server) {
+        ProcessEntry worker = server.process;
+        return server.masterCrash == null || server.listening == null || worker == null
+                ? Map.of()
+                : Map.of(WORKER_LABEL, worker.pid + ":" + Collections.min(server.listenerInodes));
     }
 
     /** Expected programs that match no process at all. They need not listen. */
@@ -674,7 +710,11 @@ final class ServerTracker {
         }
         String name = alert.getLabelsOrDefault("program", "");
         String ports = alert.getLabelsOrDefault("ports", "");
-        Server server = servers.computeIfAbsent(alert.getId(), id -> new Server(id, name));
+        // The owner of a listener that several workers share may be in doubt now, which gives its server another id.
+        Server server = servers.values().stream()
+                .filter(each -> isLeftToWorker(each, alert))
+                .findFirst()
+                .orElseGet(() -> servers.computeIfAbsent(alert.getId(), id -> new Server(id, name)));
         Scope labelled = Scope.of("/" + alert.getLabelsOrDefault(UnitTracker.LABEL, ""), 0);
         if (server.listening == null) {
             server.scope = labelled;
@@ -688,17 +728,16 @@ final class ServerTracker {
         server.troubleNanos = nowNanos;
         server.runnableNanos = nowNanos;
         server.lostNanos = nowNanos;
-        server.problem = new ProgramProblem(
-                alert.toBuilder()
-                        .clearLabels()
-                        .putLabels("program", name)
-                        .putLabels("ports", ports)
-                        .putAllLabels(unitLabel(labelled))
-                        .build(),
-                nowNanos,
-                false,
-                true,
-                server.uid);
+        server.resumedLoop = isCrashLoop(alert);
+        HostCondition.Builder own = alert.toBuilder()
+                .clearLabels()
+                .putLabels("program", name)
+                .putLabels("ports", ports)
+                .putAllLabels(unitLabel(labelled));
+        if (alert.containsLabels(WORKER_LABEL)) {
+            own.putLabels(WORKER_LABEL, alert.getLabelsOrThrow(WORKER_LABEL));
+        }
+        server.problem = new ProgramProblem(own.build(), nowNanos, false, true, server.uid);
     }
 
     /** Drops the matching servers that do not listen, and returns how many there were. */

@@ -73,6 +73,9 @@ final class UnitTracker {
         long sinceMillis;
         long unsettledNanos;
 
+        /** When this daemon took over its alert, if that is about a crash loop. */
+        OptionalLong loopResumedNanos = OptionalLong.empty();
+
         /** Whether its server's alert has reported this trouble. */
         boolean spokenFor;
 
@@ -243,13 +246,21 @@ final class UnitTracker {
                         && unit.trouble.isEmpty()
                         && !state.hasRun()
                         && old.units().contains(unit.name));
-        if (unit.troubled || undecided) {
+        if (unit.troubled || undecided || mayStillLoop(unit, scan)) {
             unit.unsettledNanos = scan.nanos();
         } else if (scan.nanos() - unit.unsettledNanos >= RECOVERY_NANOS
                 || (!state.isDaemon() && !state.properties().isEmpty())) {
             units.remove(unit.name);
             old.set(unit.name, false);
         }
+    }
+
+    /** The failures from before this daemon started are unknown, so a resumed loop ends only with a long enough run. */
+    private boolean mayStillLoop(Unit unit, ServerTracker.Scan scan) {
+        return unit.loopResumedNanos.isPresent()
+                && unit.state.is("active")
+                && ((scan.nanos() - unit.loopResumedNanos.getAsLong()) / 1_000_000 < LOOP_QUIET_MILLIS
+                        || journal.failuresSince(unit.name, scan.millis() - LOOP_QUIET_MILLIS) > 0);
     }
 
     /** The first unit to fail in a chain of {@code BindsTo=}. */
@@ -394,6 +405,7 @@ final class UnitTracker {
         Unit unit = follow(alert.getId().substring(ID_PREFIX.length()), nowNanos);
         unit.stoppedBy = alert.getLabelsOrDefault(STOPPED_BY_LABEL, "");
         unit.raised = alert.toBuilder().clearCauseRule().clearCauseId().build();
+        unit.loopResumedNanos = ServerTracker.isCrashLoop(alert) ? OptionalLong.of(nowNanos) : OptionalLong.empty();
         polledNanos = OptionalLong.empty();
     }
 

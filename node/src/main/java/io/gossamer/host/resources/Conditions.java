@@ -23,6 +23,8 @@ final class Conditions {
         boolean seen = true;
         /** An alert from before a restart has until then to show itself again. */
         long resumedUntilNanos;
+
+        String resumedSummary = "";
     }
 
     /** Some evidence takes two samples or a window of probes to arrive. */
@@ -71,6 +73,12 @@ final class Conditions {
         return entry != null && entry.raised != null;
     }
 
+    /** What a raised condition said before this daemon started. Empty if it is not that old. */
+    String resumedSummary(HostRule rule, String id) {
+        Entry entry = entries.get(rule.label() + " " + id);
+        return entry == null ? "" : entry.resumedSummary;
+    }
+
     /** When a condition began to hold. */
     long onsetNanos(HostCondition condition) {
         return Objects.requireNonNull(entries.get(condition.getRule() + " " + condition.getId())).sinceNanos;
@@ -86,6 +94,7 @@ final class Conditions {
         entry.raised = own.build();
         entry.sinceNanos = nanos - Duration.ofDays(1).toNanos();
         entry.resumedUntilNanos = nanos + RESUME_NANOS;
+        entry.resumedSummary = alert.getSummary();
     }
 
     /** Ends the round and returns what is raised. */

@@ -80,8 +80,11 @@ final class DiskRules {
                     : "is " + Phrases.percent(used) + " full (" + Phrases.bytes((double) free) + " left)";
             return secondsLeft.isEmpty()
                     ? state
-                    : state + " and will " + (inodes ? "run out" : "be full") + " in about "
-                            + Phrases.duration(secondsLeft.getAsDouble());
+                    : state + forecastLeadIn() + Phrases.duration(secondsLeft.getAsDouble());
+        }
+
+        String forecastLeadIn() {
+            return " and will " + (inodes ? "run out" : "be full") + " in about ";
         }
     }
 
@@ -129,9 +132,10 @@ final class DiskRules {
                 id,
                 FULL_SECONDS,
                 () -> describe(HostRule.HOST_DISK_FULL, state, supply.describe())));
+        boolean kept = keepResumedForecast(HostRule.HOST_DISK_FULL, state, supplies, urgent, URGENT_FORECAST_FROM);
 
         boolean warned = conditions.isRaised(HostRule.HOST_DISK_FILLING, id);
-        if (full.isPresent() && !warned && HostRule.HOST_DISK_FULL.isEnabled(config)) {
+        if ((full.isPresent() || kept) && !warned && HostRule.HOST_DISK_FULL.isEnabled(config)) {
             return;
         }
         double ratio = HostRule.HOST_DISK_FILLING.parameter(config, "used_ratio") - (warned ? 0.02 : 0);
@@ -147,6 +151,25 @@ final class DiskRules {
                         id,
                         FILLING_SECONDS,
                         () -> describe(HostRule.HOST_DISK_FILLING, state, supply.describe())));
+        keepResumedForecast(HostRule.HOST_DISK_FILLING, state, supplies, soon, FORECAST_FROM);
+    }
+
+    /** Keeps a forecast from before this daemon started until it can be made again or space is freed. Returns whether it did. */
+    private boolean keepResumedForecast(
+            HostRule rule, Mounts.State state, List<Supply> supplies, double seconds, double from) {
+        String id = id(state.mount);
+        String summary = conditions.resumedSummary(rule, id);
+        for (Supply supply : supplies) {
+            Growth growth = supply.inodes() ? state.inodes : state.space;
+            if (summary.contains(supply.forecastLeadIn())
+                    && supply.used() >= from
+                    && growth.isTooShortFor(seconds)
+                    && !growth.wasFreed(supply.free())) {
+                conditions.keep(rule, id);
+                return true;
+            }
+        }
+        return false;
     }
 
     private HostCondition.Builder describe(HostRule rule, Mounts.State state, String text) {

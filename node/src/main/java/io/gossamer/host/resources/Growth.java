@@ -13,6 +13,9 @@ final class Growth {
 
     private static final int LOOK_AHEAD = 12;
 
+    /** A smaller rise, as a share of what is free, is noise. */
+    private static final double FREED_MIN = 0.05;
+
     private record Point(long nanos, long free) {}
 
     final Cycles cycles = new Cycles();
@@ -27,6 +30,22 @@ final class Growth {
                 points.remove(0);
             }
         }
+    }
+
+    /** Whether the history lacks the window that looks this far ahead, or else the longest one. */
+    boolean isTooShortFor(double seconds) {
+        int needed = WINDOWS[0];
+        for (int window : WINDOWS) {
+            if (seconds <= (double) LOOK_AHEAD * window * STEP_NANOS / 1e9) {
+                needed = window;
+            }
+        }
+        return points.size() <= needed;
+    }
+
+    /** Whether clearly more is free than at some time in the history. */
+    boolean wasFreed(long free) {
+        return points.stream().anyMatch(point -> free > (1 + FREED_MIN) * point.free());
     }
 
     /** The soonest forecast of any window in which each third used some. The slowest third gives the rate, so a burst gives none. */

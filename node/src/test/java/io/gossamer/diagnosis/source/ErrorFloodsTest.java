@@ -2,6 +2,7 @@ package io.gossamer.diagnosis.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.proto.HostCondition;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.time.ManualClock;
@@ -9,14 +10,19 @@ import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ErrorFloodsTest {
+    private static final String REFUSED = "cannot use the cache: Connection refused";
+
     private final ManualClock clock = new ManualClock();
-    private final LogSource logs = new LogSource("h1", clock, UnaryOperator.identity());
-    private final ErrorFloods finder = new ErrorFloods("h1", logs, clock.wallMillis());
+    private LogSource logs = new LogSource("h1", clock, UnaryOperator.identity());
+    private ErrorFloods finder = new ErrorFloods("h1", logs, clock.wallMillis());
+    private List<HostCondition> open = List.of();
 
     private void logForASecond(String program, String line) {
         logs.add(List.of(new LogEntry(
@@ -60,5 +66,68 @@ class ErrorFloodsTest {
         assertThat(finder.find(clock.wallMillis(), List::of))
                 .singleElement()
                 .satisfies(flood -> assertThat(flood.getSummary()).contains(present));
+    }
+
+    private void restart() {
+        logs = new LogSource("h1", clock, UnaryOperator.identity());
+        finder = new ErrorFloods("h1", logs, clock.wallMillis());
+    }
+
+    /** Logs the line of each second unless it is empty, and returns the number of seconds with a flood. */
+    private int pass(int seconds, IntFunction<String> lines) {
+        int flooded = 0;
+        for (int second = 0; second < seconds; second++) {
+            String line = lines.apply(second);
+            if (line.isEmpty()) {
+                clock.advance(Duration.ofSeconds(1).toNanos());
+            } else {
+                logForASecond("gunicorn", line);
+            }
+            open = finder.find(clock.wallMillis(), () -> open);
+            flooded += open.size();
+        }
+        return flooded;
+    }
+
+    private void raise(IntFunction<String> lines) {
+        clock.advance(Duration.ofMinutes(30).toNanos());
+        pass(300, lines);
+        assertThat(open).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1", "25", "45"})
+    void aFloodOutlastsARestartUntilItsLinesStop(int gapSeconds) {
+        IntFunction<String> retries = second -> second % gapSeconds == gapSeconds - 1 ? REFUSED : "";
+        raise(retries);
+        List<HostCondition> before = open;
+        restart();
+
+        assertThat(pass(900, retries)).isEqualTo(900);
+        assertThat(open).isEqualTo(before);
+        pass(300, second -> "");
+        assertThat(open).isEmpty();
+    }
+
+    @Test
+    void aFloodOfLinesThatAllDifferOutlastsARestart() {
+        IntFunction<String> scattered = second ->
+                "cannot use q" + (char) ('a' + second / 26) + (char) ('a' + second % 26) + ": Connection refused";
+        raise(scattered);
+        restart();
+
+        assertThat(pass(600, scattered)).isEqualTo(600);
+        pass(30, second -> "");
+        assertThat(open).isEmpty();
+    }
+
+    @Test
+    void aFloodThatEndedDuringARestartIsNotContinuedByAnotherError() {
+        raise(second -> second % 45 == 0 ? REFUSED : "");
+        restart();
+
+        assertThat(pass(600, second -> second % 10 == 0 ? "permission denied for table hours" : ""))
+                .isLessThanOrEqualTo(90);
+        assertThat(open).isEmpty();
     }
 }

@@ -6,6 +6,7 @@ import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.core.os.sockets.TcpSocket;
 import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.inventory.Pods;
+import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.SocketSample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,13 +25,13 @@ import java.util.stream.Stream;
 /** A directory in the formats of /proc, scanned in virtual time. */
 final class FakeHost implements Exit.Source {
     final List<ServerTracker.Transition> transitions = new ArrayList<>();
-    final ServerTracker tracker;
+    ServerTracker tracker;
     HostWatchConfig config =
             new HostWatchConfig(true, Duration.ofMinutes(5), List.of(), List.of(), List.of(), Path.of("/"));
 
     private final Path root;
-    private final ProcessTable table;
-    private final Discovery discovery;
+    private ProcessTable table;
+    private Discovery discovery;
     private final Map<Integer, List<TcpSocket>> sockets = new HashMap<>();
     private final Map<Integer, Exit> exits = new HashMap<>();
     private long seconds = 1_000;
@@ -41,6 +42,19 @@ final class FakeHost implements Exit.Source {
     FakeHost(Path root) {
         this.root = root;
         write("self/net/tcp", "");
+        startDaemon();
+    }
+
+    /** Forgets all that was learned, scans for 20 s, and then takes over the alerts that were open. */
+    void restartDaemon() throws IOException {
+        List<HostCondition> open =
+                tracker.problems().stream().map(ProgramProblem::condition).toList();
+        startDaemon();
+        pass(20);
+        open.forEach(alert -> tracker.resume(alert, TimeUnit.SECONDS.toNanos(seconds)));
+    }
+
+    private void startDaemon() {
         ProcFiles proc = new ProcFiles(root);
         table = new ProcessTable(proc, new Cgroups(root, root.resolve("sys")), "");
         discovery = new Discovery(proc, table, (states, each) -> sockets.values().stream()

@@ -271,6 +271,54 @@ class ServerTrackerTest {
         assertThat(host.names()).containsExactly("PostgreSQL 5432", "nginx 80");
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, false", "2, false", "2, true"})
+    void aLostMainProcessOutlastsARestartOfTheDaemonUntilTheServerIsRestarted(int workers, boolean repairedUnseen)
+            throws IOException {
+        host.server(200, "nginx", 0, 80);
+        for (int i = 1; i <= workers; i++) {
+            host.worker(200 + i, 200, "nginx", 33);
+        }
+        host.pass(340);
+        host.inherit(200, 201);
+        host.end(200, Exit.KILLED);
+        List<String> alerts = host.pass(20);
+        assertThat(alerts).singleElement().asString().contains("lost its main process");
+        for (int restarts = 0; restarts < 2; restarts++) {
+            host.restartDaemon();
+            host.pass(200);
+            assertThat(host.pass(2)).isEqualTo(alerts);
+        }
+
+        for (int i = 1; i <= workers; i++) {
+            host.end(200 + i, Exit.PLANNED);
+        }
+        host.server(210, "nginx", 0, 80);
+        if (repairedUnseen) {
+            host.restartDaemon();
+        }
+        host.pass(24);
+        assertThat(host.pass(60)).isEmpty();
+    }
+
+    @Test
+    void aSlowCrashLoopOutlastsARestartOfTheDaemonUntilARunLasts() throws IOException {
+        for (int pid = 100; pid < 103; pid++) {
+            host.end(pid, SEGFAULT);
+            host.server(pid + 1, "postgres", 105, 5432);
+            host.pass(40);
+        }
+        host.restartDaemon();
+        for (int pid = 103; pid < 106; pid++) {
+            host.pass(80);
+            assertThat(host.pass(2)).singleElement().asString().startsWith("program_crash_loop");
+            host.end(pid, SEGFAULT);
+            host.server(pid + 1, "postgres", 105, 5432);
+        }
+        host.pass(150);
+        assertThat(host.pass(60)).isEmpty();
+    }
+
     @Test
     void aContainersServerIsFoundInItsOwnNetworkAndFollowedIntoTheNextContainer() throws IOException {
         String table = """

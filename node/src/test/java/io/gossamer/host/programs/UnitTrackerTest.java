@@ -28,7 +28,7 @@ class UnitTrackerTest implements UnitTracker.Manager {
 
     private final Map<String, UnitState> states = new HashMap<>();
     private final Set<String> ended = new HashSet<>();
-    private final UnitJournal journal = new UnitJournal();
+    private UnitJournal journal = new UnitJournal();
     private UnitTracker tracker;
     private long seconds = 600;
 
@@ -127,6 +127,20 @@ class UnitTrackerTest implements UnitTracker.Manager {
         failAndRestart(30);
         assertThat(pass(2)).extracting(HostCondition::getRule).containsExactly("program_crash_loop");
         assertThat(pass(150)).isEmpty();
+    }
+
+    @Test
+    void aSlowCrashLoopOutlastsARestartOfTheDaemonUntilARunLasts() {
+        failAndRestart(40);
+        List<HostCondition> loop = pass(2);
+        assertThat(loop).extracting(HostCondition::getRule).containsExactly("program_crash_loop");
+        journal = new UnitJournal();
+        restart();
+        loop.forEach(alert -> tracker.resume(alert, seconds * 1_000_000_000));
+        assertThat(pass(80)).isEqualTo(loop);
+        failAndRestart(80);
+        assertThat(pass(2)).isEqualTo(loop);
+        assertThat(pass(70)).isEmpty();
     }
 
     @Test

@@ -46,9 +46,9 @@ class ResourceRulesTest {
     private static final String DATA = "40 1 8:17 / /data rw - ext4 /dev/sdb1 rw\n";
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
-    private final Conditions conditions = new Conditions();
+    private Conditions conditions = new Conditions();
     private List<String> workloads = List.of();
-    private final DiskRules disks = new DiskRules("db-1", conditions, (uids, device) -> List.of(), path -> workloads);
+    private DiskRules disks = new DiskRules("db-1", conditions, (uids, device) -> List.of(), path -> workloads);
     private final LoadRules load = new LoadRules("db-1", conditions, new Culprits() {
         @Override
         public Optional<ProgramWatcher.Usage> top(Resource resource) {
@@ -60,7 +60,7 @@ class ResourceRulesTest {
             return Optional.of("ffmpeg");
         }
     });
-    private final Mounts.State data = new Mounts.State(Mount.parse(DATA).get(0));
+    private Mounts.State data = new Mounts.State(Mount.parse(DATA).get(0));
     private GossamerConfig config;
     private long seconds;
 
@@ -96,6 +96,14 @@ class ResourceRulesTest {
         });
     }
 
+    private void restartDiskRules() {
+        List<HostCondition> open = conditions.end();
+        conditions = new Conditions();
+        disks = new DiskRules("db-1", conditions, (uids, device) -> List.of(), path -> workloads);
+        data = new Mounts.State(Mount.parse(DATA).get(0));
+        open.forEach(alert -> conditions.resume(alert, TimeUnit.SECONDS.toNanos(seconds)));
+    }
+
     private List<String> load(int duration, String text) throws IOException {
         HostSample sample = TextFormat.parse(text, HostSample.class);
         return pass(duration, nanos -> {
@@ -110,6 +118,39 @@ class ResourceRulesTest {
                 .containsExactly(
                         "host_disk_filling: /data on db-1 is 78% full (22 GiB left) and will be full in about 5 hours",
                         "host_disk_full: /data on db-1 is 98% full (2.0 GiB left) and will be full in about 30 minutes");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"26, 900, 4500, 4000, host_disk_filling", "9, 150, 300, 400, host_disk_full"})
+    void aForecastOutlastsARestartUntilSpaceIsFreed(
+            long freeGib, int secondsPerGib, int secondsBefore, int secondsAfter, String rule) {
+        LongSupplier filling = () -> freeGib * GIB - seconds * GIB / secondsPerGib;
+        disk(secondsBefore, filling, 50_000);
+        restartDiskRules();
+        for (int passed = 0; passed < secondsAfter; passed += 10) {
+            assertThat(disk(10, filling, 50_000)).singleElement().asString().startsWith(rule);
+        }
+
+        restartDiskRules();
+        disk(60, filling, 50_000);
+        long freed = filling.getAsLong() + 2 * GIB;
+        assertThat(disk(10, () -> freed, 50_000)).isEmpty();
+    }
+
+    @Test
+    void aResumedForecastEndsOnceTheHistoryShowsNoGrowth() {
+        disk(300, () -> 9 * GIB - seconds * GIB / 150, 50_000);
+        restartDiskRules();
+        assertThat(disk(900, () -> 7 * GIB, 50_000)).singleElement().asString().startsWith("host_disk_full");
+        assertThat(disk(10, () -> 7 * GIB, 50_000)).isEmpty();
+    }
+
+    @Test
+    void aFullDiskThatWasFreedDuringARestartAwaitsNoForecast() {
+        disk(60, () -> 0, 50_000);
+        restartDiskRules();
+        disk(60, () -> 7 * GIB, 50_000);
+        assertThat(disk(10, () -> 7 * GIB, 50_000)).isEmpty();
     }
 
     @Test
