@@ -431,9 +431,8 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case CALLS_STOPPED ->
                 String.format(
                         Locale.ROOT,
-                        "%s makes %.1f calls a second to %s, usually %.1f",
+                        "%s has stopped most or all of its calls to %s, usually %.1f a second",
                         name,
-                        seen.value(),
                         other,
                         seen.usual());
             case HOGS -> name + " uses " + Phrases.percent(Math.min(1, seen.value())) + " of its host's CPU";

@@ -438,7 +438,7 @@ final class SymptomGroups {
                                 && withIdentity(cause).isEmpty());
     }
 
-    /** Whether it joined an explained incident before its own cause was found. That incident must not announce it meanwhile. */
+    /** Whether it has joined an incident whose cause does not explain it, and may still get its own. It must not be announced meanwhile. */
     boolean isAboutToLeave(AlertRecord symptom) {
         return !hasLasted(symptom)
                 && mesh
@@ -450,9 +450,11 @@ final class SymptomGroups {
                                         .anyMatch(cause ->
                                                 cause.suspect().getIdentity().equals(identity)
                                                         && !blames(cause, symptom))
-                                && findings.confident().stream()
-                                        .anyMatch(cause ->
-                                                blames(cause, symptom) && cause.alarming() && cause.ongoing()));
+                                && (!hasWaited(symptom)
+                                        || findings.confident().stream()
+                                                .anyMatch(cause -> blames(cause, symptom)
+                                                        && cause.alarming()
+                                                        && cause.ongoing())));
     }
 
     private static boolean blames(Cause cause, AlertRecord symptom) {

@@ -100,7 +100,7 @@ final class Updates {
                 .isPresent();
     }
 
-    /** Replicas recover one by one, containers are left over, and a release drops out of the sample. None of that is worth an update. */
+    /** Replicas recover one by one, containers are left over, and a release or a holder drops out of the sample. None of that is news. */
     private static boolean hasFaded(CauseSuspect found, CauseSuspect before) {
         Optional<Mechanism> now = Mechanism.of(found);
         boolean fewerReplicas = now.isPresent()
@@ -113,7 +113,8 @@ final class Updates {
         boolean releaseGone = before.getKind().equals(Cause.VERSION)
                 && List.of(Cause.SERVICE, Cause.INSTANCE).contains(found.getKind())
                 && before.getOperation().equals(found.getOperation());
-        return fewerReplicas || leftOver || releaseGone;
+        boolean holderGone = now.equals(Mechanism.of(before)) && namesHolder(before) && !namesHolder(found);
+        return fewerReplicas || leftOver || releaseGone || holderGone;
     }
 
     private static boolean namesHolder(CauseSuspect suspect) {

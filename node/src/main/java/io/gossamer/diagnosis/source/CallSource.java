@@ -194,7 +194,10 @@ public final class CallSource implements Source {
                         + " waiting"
                 : (delays.ofConnections()
                                 ? "has connections from " + caller + " that last " + Phrases.time(delays.millis())
-                                : "takes " + Phrases.time(delays.millis()) + " to answer " + caller)
+                                : "takes " + Phrases.time(delays.millis()) + " to answer " + caller
+                                        + (2 * failed(calls) > delays.slower() && failed(calls) > calls.succeeded()
+                                                ? " with an error"
+                                                : ""))
                         + ", usually " + Phrases.time(delays.usualMillis());
         extend(
                 calls,
@@ -207,13 +210,17 @@ public final class CallSource implements Source {
 
     /** An error may take longer than a success, as when a password is checked. Unless it keeps its caller waiting, its time explains nothing. */
     private static boolean areErrors(JudgedCalls calls) {
-        long failed = calls.rows().stream()
-                .mapToLong(row -> CallTotals.failed(row.getCounts()))
-                .sum();
+        long failed = failed(calls);
         return calls.delays().waiting() == 0
                 && calls.delays().millis() < CallLimits.WAIT_MILLIS_MIN
                 && (2 * failed >= calls.delays().slower() || calls.succeeded() == 0)
                 && (failed >= calls.succeeded() || calls.failures().commonest().isPresent());
+    }
+
+    private static long failed(JudgedCalls calls) {
+        return calls.rows().stream()
+                .mapToLong(row -> CallTotals.failed(row.getCounts()))
+                .sum();
     }
 
     private void addStop(JudgedCalls calls, JudgedCalls.Stop stop, long nowMillis) {

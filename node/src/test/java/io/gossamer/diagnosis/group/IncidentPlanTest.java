@@ -227,6 +227,19 @@ class IncidentPlanTest {
     }
 
     @Test
+    void aSymptomThatItsIncidentDoesNotExplainWaitsForAnAnalysisOfItsOwn() throws Exception {
+        connect("db", "shop", "cart");
+        incident("db");
+        slow("shop").setCauseId("incident db");
+        slow("cart").setCauseId("incident db");
+
+        evaluate(5, once(cause("db", 0, "shop")));
+        assertThat(links.held()).containsExactly("service_latency cart");
+        evaluate(15, once(cause("db", 0, "shop")));
+        assertThat(links.held()).isEmpty();
+    }
+
+    @Test
     void symptomsWithoutACauseAreOneIncidentOnlyIfTheyAreKnownToBeConnected() throws Exception {
         connect("shop", "stock");
         slow("shop");

@@ -12,6 +12,7 @@ import io.gossamer.topology.ServiceId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,8 +44,23 @@ class UpdatesTest {
     void anUpdateTellsMore(String before, String program, String mechanism, int seconds, boolean replaces) {
         CauseSuspect.Builder sent = suspect("db", before);
         sent.addChainBuilder().setFrom("db on h1").setTo("app on h1");
+        CauseSuspect found = suspect(program, mechanism).build();
+
+        assertThat(choose(sent.build(), found, program, seconds)).isEqualTo(replaces ? found : sent.build());
+    }
+
+    @Test
+    void theHolderStaysNamedAfterItHasLetGo() {
+        CauseSuspect.Builder sent = suspect("db", "limit");
+        sent.addEvidenceBuilder().setSignal(Cause.HOLDER_SIGNAL);
+
+        assertThat(choose(sent.build(), suspect("db", "limit").build(), "db", 90))
+                .isEqualTo(sent.build());
+    }
+
+    private static CauseSuspect choose(CauseSuspect sent, CauseSuspect suspect, String program, int seconds) {
         Cause found = new Cause(
-                suspect(program, mechanism).build(),
+                suspect,
                 ServiceId.of("shop"),
                 Map.of(),
                 true,
@@ -57,8 +73,7 @@ class UpdatesTest {
         Findings findings =
                 Findings.NONE.next(Set.of(), explanation, 0).next(Set.of(), explanation, seconds * 1_000_000_000L);
 
-        assertThat(Updates.choose(found, AlertRecord.newBuilder().setCause(sent).build(), findings))
-                .isEqualTo(replaces ? found.suspect() : sent.build());
+        return Updates.choose(found, AlertRecord.newBuilder().setCause(sent).build(), findings);
     }
 
     @ParameterizedTest

@@ -90,6 +90,29 @@ class CallSourceTest {
     }
 
     @Test
+    void aSlowErrorIsNotGivenAsASlowAnswer() {
+        CallCounts.Builder counts = CallCounts.newBuilder();
+        counts.addFailuresBuilder()
+                .setKind(CallFailures.Kind.ERROR)
+                .setCode("504")
+                .setCount(4);
+        Facts facts = after(new JudgedCalls(
+                ROW.getCaller(),
+                ROW.getCallee(),
+                List.of(ROW.toBuilder().setCounts(counts).build()),
+                1,
+                new JudgedCalls.Habit(true, "http", 4, 0, false, 100_000, Optional.empty()),
+                0,
+                new JudgedCalls.Failures(4, Optional.of(counts.getFailures(0)), "", 0),
+                new JudgedCalls.Delays(4, 4, 4, 0, 0, false, 3_200, 5, false),
+                Optional.empty()));
+
+        assertThat(facts.observations())
+                .extracting(Observation::quotation)
+                .anyMatch(text -> text.startsWith("takes 3.2 s to answer user shop on h1 with an error, usually 5"));
+    }
+
+    @Test
     void aMeasuredServerIsNotGuessedToOweReplies() {
         after(0, Optional.empty());
 
