@@ -22,6 +22,7 @@ import io.gossamer.model.Tally;
 import io.gossamer.network.targets.spec.Outcome;
 import io.gossamer.network.targets.spec.TargetTrack;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.Command;
 import io.gossamer.proto.NotificationOutcome;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
@@ -48,6 +49,8 @@ class TargetAlertTest {
     private final ControlState control = new ControlState(ControlLimits.SHIPPED, new Tally("control"));
     private final TargetDetector down = TargetDetector.down();
     private final TargetDetector partly = TargetDetector.unreachableFromSome();
+    private final Evaluator leader =
+            new Evaluator(AlertRules.shipped(Duration.ofMinutes(5)), List.of(), Duration.ofHours(4), new StateTime());
 
     @BeforeEach
     void addTarget() {
@@ -140,6 +143,36 @@ class TargetAlertTest {
         mesh.nowNanos += 40_000_000_000L;
         assertThat(down.detect(picture())).isEmpty();
         assertThat(down.judge(picture(), "web")).isInstanceOf(Verdict.Blind.class);
+    }
+
+    /** Evaluates each second, while n1 and n3 get answers. Without a result, n2 sends nothing. */
+    private void lead(int seconds, Optional<TargetReach> fromN2) {
+        for (int i = 0; i < seconds; i++) {
+            mesh.advance(1_000_000_000L);
+            says("n1", TargetReach.REACH_ANSWERS, false);
+            says("n3", TargetReach.REACH_ANSWERS, false);
+            fromN2.ifPresent(reach -> says("n2", reach, false));
+            for (Command command : leader.onTick(picture(), true)) {
+                control.apply(control.view().index() + 1, command.toByteArray());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void onlyTheNodeThatSawATargetFailCanCallItUpAgain(boolean returns) {
+        lead(60, Optional.of(TargetReach.REACH_FAILS));
+        lead(500, Optional.empty());
+        assertThat(picture().isFiring(partly.rule(), "web")).isTrue();
+
+        if (returns) {
+            lead(35, Optional.of(TargetReach.REACH_ANSWERS));
+        } else {
+            lead(200, Optional.empty());
+        }
+        assertThat(control.view().resolved())
+                .extracting(AlertRecord::getResolveReason)
+                .containsExactly(returns ? "up again" : "no longer measured from n2");
     }
 
     @Test
