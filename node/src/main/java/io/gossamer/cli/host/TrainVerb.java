@@ -1,5 +1,6 @@
 package io.gossamer.cli.host;
 
+import io.gossamer.cli.client.StartAdvice;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.gossamer.cli.client.CannedMesh;
@@ -102,6 +103,8 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
         CommandLine commands = everything.get();
         // First, so that a client sets up Netty, as it does in a real command.
         say(commands, "members", NOBODY);
+        // A command gives this advice only for the loopback address itself.
+        terminal().out().println(StartAdvice.or(""));
         try (CannedMesh mesh = new CannedMesh(answers())) {
             WORDS.forEach(words -> say(commands, words, mesh.address()));
         }
