@@ -190,6 +190,20 @@ public final class CallsModule implements NodeModule {
                 remote.addAnswer(questions.get(i), answers.get(i), report.getAtMillis());
             }
             windows.publish(answers.isEmpty() ? window : builder.build(report));
+            markCalled(window);
+        }
+    }
+
+    private void markCalled(CallWindow window) {
+        List<CallParty> callees = window.getPairsList().stream()
+                .filter(pair ->
+                        pair.getCounts().getSucceeded() + pair.getCounts().getOneWay() > 0)
+                .map(CallWindow.Pair::getCallee)
+                .filter(local::isOwnProgram)
+                .distinct()
+                .toList();
+        if (!callees.isEmpty()) {
+            host.markCalled(callees);
         }
     }
 

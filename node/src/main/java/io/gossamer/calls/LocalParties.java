@@ -160,6 +160,10 @@ final class LocalParties {
         return isHosts(address) ? Optional.of(party("")) : Optional.empty();
     }
 
+    boolean isOwnProgram(CallParty party) {
+        return party.getKind() == CallParty.Kind.PROGRAM && party.getNode().equals(node);
+    }
+
     private CallParty party(String program) {
         return CallParty.newBuilder()
                 .setKind(program.isEmpty() ? CallParty.Kind.HOST : CallParty.Kind.PROGRAM)

@@ -1,6 +1,7 @@
 package io.gossamer.inventory;
 
 import io.gossamer.core.events.Topic;
+import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallReport;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
@@ -18,6 +19,9 @@ public interface LocalPrograms {
 
     /** Names the programs behind these sockets, and those of this host's containers. */
     CompletableFuture<LocalCallers> callers(Collection<CallReport.Owner> owners);
+
+    /** Counts this host's servers among these callees as used. A short connection may leave no socket to find. */
+    void markCalled(Collection<CallParty> callees);
 
     void annotateWith(UnaryOperator<HostPrograms> additions);
 

@@ -191,7 +191,9 @@ final class Network {
                         .filter(call -> outgoing.containsKey(call)
                                 || destinations.merge(call.caller(), 1, Integer::sum) <= DESTINATIONS_MAX)
                         .ifPresent(call -> outgoing.merge(call, 1, Integer::sum));
-            } else if (socket.local().equals(socket.remote()) && uses.containsKey(socket.remotePort())) {
+            } else if (uses.containsKey(socket.remotePort())
+                    && (socket.local().equals(socket.remote())
+                            || socket.remote().toInetAddress().isLoopbackAddress())) {
                 Objects.requireNonNull(uses.get(socket.remotePort())).used = true; // a local client closed first
             } else if (ofContainer
                     && servers.size() == 1

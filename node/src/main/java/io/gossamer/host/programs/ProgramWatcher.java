@@ -595,6 +595,12 @@ public final class ProgramWatcher implements AutoCloseable {
         return new CallerNames(discovery, pods, this::name, users).of(owners);
     }
 
+    public void markCalled(String program, int port) {
+        tracker.servers().stream()
+                .filter(server -> server.name.equals(program))
+                .forEach(server -> server.markCalled(port));
+    }
+
     private static Family merged(List<Family> families) {
         return new Family(
                 families.stream()

@@ -5,6 +5,7 @@ import io.gossamer.topology.WorkloadName;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,6 +38,9 @@ final class Server {
     Scope scope = Scope.of("/", 0);
     Set<Integer> ports = new TreeSet<>();
     final Map<Integer, PortHistory> portHistory = new HashMap<>();
+    /** The ports that have answered a measured call since its connections were last read. */
+    final Set<Integer> calledPorts = new HashSet<>();
+
     boolean ownNetwork;
     /** Where it last listened; null if it is known only from an alert. */
     @Nullable
@@ -95,6 +99,15 @@ final class Server {
     Server(String id, String name) {
         this.id = id;
         this.name = name;
+    }
+
+    /** @param dialled may be the port under which a container is published */
+    void markCalled(int dialled) {
+        if (ports.contains(dialled)) {
+            calledPorts.add(dialled);
+        } else if (ownNetwork && ports.size() == 1) {
+            calledPorts.addAll(ports);
+        }
     }
 
     boolean matches(List<String> patterns) {

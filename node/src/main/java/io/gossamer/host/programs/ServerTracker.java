@@ -306,11 +306,13 @@ final class ServerTracker {
                 port -> server.portHistory.computeIfAbsent(port, key -> new Server.PortHistory(openedNanos)));
         if (server.connectionReads != network.connectionReads()) {
             server.connectionReads = network.connectionReads();
-            server.scansInUse +=
-                    server.ports.stream().anyMatch(port -> !ephemeral.test(port) && network.use(port).used) ? 1 : 0;
+            IntPredicate used =
+                    port -> !ephemeral.test(port) && (network.use(port).used || server.calledPorts.contains(port));
+            server.scansInUse += server.ports.stream().anyMatch(used::test) ? 1 : 0;
             server.portHistory.forEach((port, history) -> {
-                history.scansInUse += !ephemeral.test(port) && network.use(port).used ? 1 : 0;
+                history.scansInUse += used.test(port) ? 1 : 0;
             });
+            server.calledPorts.clear();
         }
         boolean lasted = scan.nanos() - server.listeningSinceNanos
                 >= scan.config().establishedAfter().toNanos();
@@ -633,8 +635,8 @@ final class ServerTracker {
             return problem(HostRule.PROGRAM_STUCK, server, text, scan.nanos(), Exit.UNKNOWN);
         }
         if (server.crashNanos.size() >= LOOP_CRASHES && scan.nanos() - server.crashNanos.getLast() < RECOVERY_NANOS) {
-            String text = "keeps exiting: " + server.crashNanos.size() + " times in 5 minutes"
-                    + inParentheses(server.lastCrash);
+            String text = "keeps exiting: " + (server.resumedLoop ? "at least " : "") + server.crashNanos.size()
+                    + " times in 5 minutes" + inParentheses(server.lastCrash);
             return problem(HostRule.PROGRAM_CRASH_LOOP, server, text, server.crashNanos.getFirst(), server.lastCrash);
         }
         return null;

@@ -302,7 +302,8 @@ final class UnitTracker {
             return "was stopped " + at + " because " + unit.stoppedBy + " failed";
         }
         if (unit.looping) {
-            return "keeps exiting: " + failures + " times in 5 minutes" + how;
+            return "keeps exiting: " + (unit.loopResumedNanos.isPresent() ? "at least " : "") + failures
+                    + " times in 5 minutes" + how;
         }
         return crashed ? "failed " + at + how : "";
     }

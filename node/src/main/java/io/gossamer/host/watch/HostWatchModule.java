@@ -38,6 +38,7 @@ import io.gossamer.inventory.ProgramDirectory;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.network.links.LinksModule;
+import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallReport;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ForgetProgramRequest;
@@ -319,6 +320,15 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     @Override
     public CompletableFuture<LocalCallers> callers(Collection<CallReport.Owner> owners) {
         return onThread(programs -> programs.callers(owners));
+    }
+
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // it fails only while programs are not watched
+    public void markCalled(Collection<CallParty> callees) {
+        onThread(programs -> {
+            callees.forEach(callee -> programs.markCalled(callee.getProgram(), callee.getPort()));
+            return callees;
+        });
     }
 
     /** Lets a higher layer add to this host's list of programs. Must be called before {@link #start}. */

@@ -44,6 +44,20 @@ class ServerTrackerTest {
         assertThat(host.transitions).extracting(ServerTracker.Transition::exit).containsExactly(SEGFAULT);
     }
 
+    @ParameterizedTest
+    @CsvSource({"80, 1", "81, 0"})
+    void aServerWhoseConnectionsLeaveNoSocketIsEstablishedByItsMeasuredCalls(int calledPort, int alerts)
+            throws IOException {
+        host.server(200, "nginx", 106, 80);
+        host.dropClients(200);
+        for (int i = 0; i < 17; i++) {
+            host.pass(20);
+            host.tracker.servers().forEach(server -> server.markCalled(calledPort));
+        }
+        host.end(200, SEGFAULT);
+        assertThat(host.pass(10)).hasSize(alerts);
+    }
+
     @Test
     void aServerIsNamedWhereNoControlGroupsAreMounted() throws IOException {
         host.write("sys/fs/cgroup/.empty", "");
