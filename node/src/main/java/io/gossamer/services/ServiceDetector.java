@@ -103,7 +103,7 @@ final class ServiceDetector implements Detector {
         Optional<AlertRecord> open = picture.control().open(rule.ruleName, key);
         Assessment assessment = assessment(key, open);
         String recovered = rule == ServiceRule.ABSENT
-                ? "the service is handling requests again"
+                ? "the service is working again"
                 : "the service is within its threshold again";
         if (assessment instanceof Assessment.Retired) {
             return Verdict.over("the service was retired");

@@ -628,6 +628,35 @@ class CallSymptomsTest {
     }
 
     @Test
+    void aRestartIsQuietAfterAConsumerHasDrainedItsBacklog() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, QUEUE)
+                    .run(300, PRODUCER)
+                    .run(10, QUEUE.andThen(each -> each.pair("worker", "broker").calls(300, 1)))
+                    .run(120, QUEUE);
+            system.raised.clear();
+
+            assertThat(system.run(30, PRODUCER).run(60, QUEUE).summaries())
+                    .as("seed %d", seed)
+                    .isEmpty();
+            assertThat(system.run(100, PRODUCER).ripe()).singleElement().satisfies(stop -> assertThat(
+                            stop.parts().get(0).statement())
+                    .matches(".*, after ([89]|1[01])\\.\\d"));
+        }
+    }
+
+    @Test
+    void aStopIsNotDatedFromAnEarlierFallOfTheRate() throws Exception {
+        Consumer<CalledSystem> slower = PRODUCER.andThen(
+                system -> system.pair("worker", "broker").calls(6, 90).open(1, 1));
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, QUEUE).run(100, slower).run(30, PRODUCER);
+            assertThat(system.summaries()).as("seed %d", seed).isEmpty();
+            assertThat(system.run(30, PRODUCER).summaries()).as("seed %d", seed).hasSize(1);
+        }
+    }
+
+    @Test
     void lastingConnectionsThatARestartEndsAreNoSlowCalls() throws Exception {
         isQuiet(VISITORS, 40, VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx")
                 .closes(15, 300_000, 50, true)));

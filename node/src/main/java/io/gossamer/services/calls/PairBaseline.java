@@ -130,7 +130,7 @@ final class PairBaseline {
 
     /** A younger stop begins anew after a restart, which may be that of its whole host. */
     private long stoppedMillis() {
-        return hasStopped() && successes.dropMillis() >= CallLimits.RESTART_MILLIS ? successes.dropMillis() : 0;
+        return hasStopped() && successes.stopMillis() >= CallLimits.RESTART_MILLIS ? successes.stopMillis() : 0;
     }
 
     private long hangingMillis() {
@@ -359,7 +359,7 @@ final class PairBaseline {
                 delayed,
                 hasStopped() && successes.isConfirmed()
                         ? Optional.of(new JudgedCalls.Stop(
-                                successes.dropMillis(), "", !isOpaque() && counts.getPolling() > 0, Optional.empty()))
+                                successes.stopMillis(), "", !isOpaque() && counts.getPolling() > 0, Optional.empty()))
                         : Optional.empty());
     }
 

@@ -22,6 +22,9 @@ final class Successes {
     /** Clients that lose this share may retry at any pace. */
     private static final double NEARLY_ALL = 0.9;
 
+    /** A drop that stays below this share for a while is a lower rate, and not the beginning of a stop. */
+    private static final double PLATEAU_SHARE_MAX = 0.6;
+
     private static final double HABIT_MILLIS = 3_600_000;
 
     private double usualPerMilli;
@@ -36,6 +39,14 @@ final class Successes {
     private long dropMillis;
     private double deepestLostShare;
     private double unconfirmedMillis;
+    /** For how long the drop has stayed shallow, and its age when it last had for a while. */
+    private long shallowMillis;
+
+    private long plateauAgeMillis;
+    /** The calls that drops have cost, which a backlog may make up for. */
+    private double owed;
+
+    private long catchingUpMillis;
 
     /** When errors were last seen in excess, as the age of the drop then; negative before it. */
     private long errorsAgeMillis = Long.MIN_VALUE / 2;
@@ -73,7 +84,13 @@ final class Successes {
                 || (dropMillis > 0
                         ? lostShare() >= LOST_SHARE_MIN * 2 / 3
                         : lostShare() >= LOST_SHARE_MIN && expected - recent >= SURPRISE * Math.sqrt(variance));
+        boolean surge = owed > 0 && recent - expected >= SURPRISE * Math.sqrt(variance);
+        catchingUpMillis = surge ? CallLimits.TOGETHER_MILLIS : Math.max(0, catchingUpMillis - millis);
+        owed = Math.max(
+                0, owed * Math.exp(-millis / HABIT_MILLIS) + (surge || areLost() ? usualPerMilli * millis - count : 0));
+        shallowMillis = low && lostShare() < PLATEAU_SHARE_MAX ? shallowMillis + millis : 0;
         if (!low) {
+            plateauAgeMillis = 0;
             boolean ordinary = !displaced && dropMillis <= ORDINARY_DROP_MILLIS_MAX;
             ordinaryDropMillis = Math.max(ordinaryDropMillis, ordinary ? (double) dropMillis : 0);
             ordinaryLostShare = Math.max(ordinaryLostShare, ordinary ? deepestLostShare : 0);
@@ -84,6 +101,7 @@ final class Successes {
             return;
         }
         dropMillis += millis;
+        plateauAgeMillis = shallowMillis >= CallLimits.TOGETHER_MILLIS ? dropMillis : plateauAgeMillis;
         deepestLostShare = Math.max(deepestLostShare, lostShare());
         errorsAgeMillis = errors ? dropMillis : errorsAgeMillis;
         displaced |= dropMillis <= CallLimits.TOGETHER_MILLIS && errorsAgeMillis >= -CallLimits.TOGETHER_MILLIS / 3;
@@ -109,6 +127,7 @@ final class Successes {
     /** Continues a drop that began before a restart. */
     void resumeDrop(long lastedMillis) {
         dropMillis = lastedMillis;
+        owed = usualPerMilli * lastedMillis;
         recentMillis = RECENT_MILLIS;
         unconfirmedMillis = Math.max(RECENT_MILLIS, Math.min(CallLimits.TOGETHER_MILLIS, EXPECTED_MIN / usualPerMilli));
     }
@@ -118,7 +137,11 @@ final class Successes {
         return unconfirmedMillis <= 0;
     }
 
+    /** Leaves out the draining of a backlog. */
     void learn(double count, long millis) {
+        if (catchingUpMillis > 0) {
+            return;
+        }
         learnedMillis = Math.min(CallLimits.MEMORY_MILLIS, learnedMillis + millis);
         usualPerMilli += (count - usualPerMilli * millis) / learnedMillis;
     }
@@ -129,6 +152,8 @@ final class Successes {
         learnedMillis = RECENT_MILLIS;
         expectedSinceLast = 0;
         dropMillis = 0;
+        plateauAgeMillis = 0;
+        owed = 0;
         displaced = false;
     }
 
@@ -147,6 +172,11 @@ final class Successes {
     /** For how long the rate has been low; 0 if it is not. */
     long dropMillis() {
         return dropMillis;
+    }
+
+    /** The drop's age, without the time in which the rate was only lower than usual. */
+    long stopMillis() {
+        return dropMillis - plateauAgeMillis;
     }
 
     /** Whether the drop is longer or deeper than the ordinary ones. */
