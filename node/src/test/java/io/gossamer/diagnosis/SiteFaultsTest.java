@@ -374,7 +374,7 @@ class SiteFaultsTest {
     @ValueSource(strings = {"Lost connection to clamd", "localhost:3310 closed the connection"})
     void aFailedCallNamesAServerThatNoCatalogueKnows(String line) throws Exception {
         healthy = WITH_SCANNER;
-        assertCause(WITH_SCANNER, line, "clamd on n1 fails with \"" + line + '"');
+        assertCause(WITH_SCANNER, line, "clamd on n1 fails the calls of cart on n1, which says \"" + line + '"');
     }
 
     @Test

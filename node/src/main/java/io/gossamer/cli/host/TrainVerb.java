@@ -1,10 +1,10 @@
 package io.gossamer.cli.host;
 
-import io.gossamer.cli.client.StartAdvice;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Message;
 import io.gossamer.cli.client.CannedMesh;
 import io.gossamer.cli.client.FilledMessage;
+import io.gossamer.cli.client.StartAdvice;
 import io.gossamer.cli.command.NeedsAllVerbs;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;

@@ -203,9 +203,16 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case LIMIT, ERROR, WARNING ->
                 !proof.isMessage() || scene.topology.resolve(proof.entity()).contains(fault.culprit())
                         ? sentence(proof, subject)
-                        : subject + " fails with " + quote(proof);
+                        : failureInLog(proof, subject);
             case CRASHED, HALTED, UNREADY, FROZEN, CLOSED, RESTARTED, BUSY -> sentence(proof, subject);
         };
+    }
+
+    /** A store's clients log its errors word for word. What they log about another server is mostly their own wording. */
+    private String failureInLog(Observation message, String subject) {
+        return fault.culprit().role() == Product.Role.STORE
+                ? subject + " fails with " + quote(message)
+                : subject + " fails the calls of " + name(message.entity()) + ", which says " + quote(message);
     }
 
     private String listenerAt(Entity endpoint) {
@@ -485,7 +492,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case FAILING ->
                 seen.entity().is(Entity.Kind.TARGET)
                         ? name + " fails its " + seen.quotation()
-                        : name + " answered " + seen.quotation() + " in " + Math.round(seen.value()) + " cases";
+                        : name + " answered " + seen.quotation() + " at least " + Math.round(seen.value()) + " times";
             case SURGE -> name + " gets " + surge(seen);
             case STEP ->
                 String.format(

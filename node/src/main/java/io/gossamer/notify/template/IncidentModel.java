@@ -1,5 +1,6 @@
 package io.gossamer.notify.template;
 
+import io.gossamer.detect.FirstStep;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.text.Quotation;
@@ -51,6 +52,13 @@ final class IncidentModel {
                     alert.getCause().getLoss() + ": " + CLAUSE_END.split(condition(alert), 2)[0], HEADLINE_LENGTH_MAX);
         }
         return isIncident(alert) ? alert.getCause().getHeadline() : alert.getRule() + ": " + alert.getSubject();
+    }
+
+    /** The step for the cause has been sent already, and may not concern a failure that is announced later. */
+    static String firstStep(AlertNotification alert) {
+        return announcesFailures(alert)
+                ? "Open the incident, and check whether this failure has the same cause."
+                : FirstStep.of(alert.getRule(), alert.getSubject(), alert.getCause());
     }
 
     /** When the trouble began, in RFC 3339. An incident knows that better than the time at which it fired. */

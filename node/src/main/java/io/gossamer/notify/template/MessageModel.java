@@ -1,6 +1,5 @@
 package io.gossamer.notify.template;
 
-import io.gossamer.detect.FirstStep;
 import io.gossamer.notify.Message;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Durations;
@@ -169,9 +168,7 @@ public final class MessageModel {
         variables.put("escalatedFrom", String.join(", ", alert.getEscalatedFromList()));
         variables.put(
                 "firstStep",
-                Message.isFiring(alert) && message.kind() != Message.Kind.TEST
-                        ? FirstStep.of(alert.getRule(), alert.getSubject(), alert.getCause())
-                        : "");
+                Message.isFiring(alert) && message.kind() != Message.Kind.TEST ? IncidentModel.firstStep(alert) : "");
         variables.put("resolveReason", alert.getResolveReason());
         variables.put("link", link(webUrl, alert.getAlertId()));
         return variables;

@@ -71,6 +71,15 @@ class IncidentMessageTest {
     }
 
     @Test
+    void aFailureThatIsAnnouncedLaterDoesNotGetTheStepForTheEarlierCause() throws Exception {
+        AlertNotification.Builder alert = incident().addLateFailures("99% of requests to blog fail");
+        assertThat(text(alert.setSequence(1))).contains("First step: Roll back checkout");
+        assertThat(text(alert.setSequence(2)))
+                .contains("Also: 99% of requests to blog fail", "check whether this failure has the same cause")
+                .doesNotContain("Roll back");
+    }
+
+    @Test
     void anEscalationSaysWhoDidNotAcknowledge() throws Exception {
         assertThat(text(incident().addEscalatedFrom("pager")))
                 .contains("Escalated, because pager did not acknowledge.");
