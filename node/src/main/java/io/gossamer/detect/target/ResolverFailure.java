@@ -91,18 +91,25 @@ final class ResolverFailure {
                 labels,
                 targets.stream()
                         .limit(EVIDENCE_MAX)
-                        .map(target -> new Finding.Evidence(picture.self(), target.summary(), false))
+                        .map(target ->
+                                new Finding.Evidence(target.evidence().get(0).reporter(), target.summary(), false))
                         .toList());
     }
 
-    static Verdict judge(MeshPicture picture) {
+    static Verdict judge(MeshPicture picture, String rule) {
         Collection<TargetRecord> all = picture.control().targets().values();
         if (all.isEmpty()) {
             return Verdict.over("the targets were removed");
         }
-        return all.stream()
-                        .anyMatch(target -> TargetJudgement.of(picture, target).heard() > 0)
-                ? Verdict.cleared("names resolve again")
-                : Verdict.blind();
+        List<TargetJudgement> present = all.stream()
+                .map(target -> TargetJudgement.of(picture, target))
+                .filter(judgement -> judgement.heard() > 0)
+                .toList();
+        return present.isEmpty()
+                ? Verdict.blind()
+                : Witnesses.of(picture, rule, KEY, present.stream())
+                        .filter(witnesses -> witnesses.heard().isEmpty())
+                        .flatMap(witnesses -> witnesses.awaitUnheard(picture))
+                        .orElseGet(() -> Verdict.cleared("names resolve again"));
     }
 }

@@ -8,16 +8,13 @@ import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.Finding;
 import io.gossamer.model.Member;
-import io.gossamer.model.NodeId;
-import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.TargetRecord;
-import io.gossamer.text.Names;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Targets that do not answer: {@code target_down} when most vantage points get no answer, {@code target_unreachable_from} when only
@@ -25,9 +22,6 @@ import java.util.TreeSet;
  */
 public final class TargetDetector implements Detector {
     private static final int EVIDENCE_MAX = 16;
-
-    /** A node that saw a target fail may never probe it again. */
-    private static final long UNHEARD_NANOS_MAX = Duration.ofMinutes(10).toNanos();
 
     private final boolean partly;
 
@@ -98,7 +92,7 @@ public final class TargetDetector implements Detector {
     @Override
     public Verdict judge(MeshPicture picture, String key) {
         if (key.equals(ResolverFailure.KEY)) {
-            return ResolverFailure.judge(picture);
+            return ResolverFailure.judge(picture, rule());
         }
         Optional<TargetRecord> target =
                 Optional.ofNullable(picture.control().targets().get(key));
@@ -112,31 +106,9 @@ public final class TargetDetector implements Detector {
         if (partly && judgement.isDown()) {
             return Verdict.over("now down from most nodes");
         }
-        Optional<AlertRecord> open = partly ? picture.control().open(rule(), key) : Optional.empty();
-        return open.flatMap(alert -> judgeUnheard(picture, alert, judgement))
+        return Witnesses.of(picture, rule(), key, Stream.of(judgement))
+                .filter(witnesses -> partly || witnesses.keepItDown(judgement))
+                .flatMap(witnesses -> witnesses.awaitUnheard(picture))
                 .orElseGet(() -> Verdict.cleared(judgement.isPartly() ? "up again from most nodes" : "up again"));
-    }
-
-    /** The other nodes always got answers, so only those that failed can end an alert. Empty if all of them get answers now. */
-    private static Optional<Verdict> judgeUnheard(MeshPicture picture, AlertRecord alert, TargetJudgement judgement) {
-        List<String> unheard = alert.getEvidenceList().stream()
-                .filter(each -> !each.getClears() && each.getReporter().size() == NodeId.BYTES)
-                .map(each -> NodeId.of(each.getReporter().toByteArray()))
-                .filter(node -> judgement.answers().stream()
-                        .noneMatch(answer -> answer.reporter().equals(node)))
-                .map(picture::nameOf)
-                .toList();
-        if (unheard.isEmpty()) {
-            return Optional.empty();
-        }
-        String reason = "no longer measured from " + Names.firstFew(unheard);
-        // If it stayed open, a pending alert could fire early, and a covered one would page once its cause has ended.
-        if (!alert.hasFiringAt() || !alert.getCauseId().isEmpty()) {
-            return Optional.of(Verdict.cleared(reason));
-        }
-        boolean expired = alert.hasUnjudgedSince()
-                && picture.control().stateNanos() - alert.getUnjudgedSince().getStateNanos() > UNHEARD_NANOS_MAX
-                && picture.upNanos() > TargetJudgement.FRESH_NANOS;
-        return Optional.of(expired ? Verdict.over(reason) : Verdict.blind());
     }
 }

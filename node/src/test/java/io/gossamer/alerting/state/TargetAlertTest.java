@@ -52,6 +52,8 @@ class TargetAlertTest {
     private final Evaluator leader =
             new Evaluator(AlertRules.shipped(Duration.ofMinutes(5)), List.of(), Duration.ofHours(4), new StateTime());
 
+    private String silentResolver = "";
+
     @BeforeEach
     void addTarget() {
         TargetRecord web = TargetRecord.newBuilder()
@@ -70,6 +72,7 @@ class TargetAlertTest {
                 mesh.id(node),
                 List.of(TargetSummaryRecord.newBuilder()
                         .setTarget("web")
+                        .setSilentResolver(reach == TargetReach.REACH_FAILS ? silentResolver : "")
                         .setReach(reach)
                         .setSelfImpaired(impaired)
                         .setLastError(reach == TargetReach.REACH_FAILS ? "connection refused" : "")
@@ -147,15 +150,43 @@ class TargetAlertTest {
 
     /** Evaluates each second, while n1 and n3 get answers. Without a result, n2 sends nothing. */
     private void lead(int seconds, Optional<TargetReach> fromN2) {
+        lead(seconds, TargetReach.REACH_ANSWERS, fromN2);
+    }
+
+    private void lead(int seconds, TargetReach fromN1, Optional<TargetReach> fromN2) {
         for (int i = 0; i < seconds; i++) {
             mesh.advance(1_000_000_000L);
-            says("n1", TargetReach.REACH_ANSWERS, false);
+            says("n1", fromN1, false);
             says("n3", TargetReach.REACH_ANSWERS, false);
             fromN2.ifPresent(reach -> says("n2", reach, false));
             for (Command command : leader.onTick(picture(), true)) {
                 control.apply(control.view().index() + 1, command.toByteArray());
             }
         }
+    }
+
+    @Test
+    void aTargetStaysDownWhenOneOfItsWitnessesGoesQuietUntilAnotherSeesItRecover() {
+        lead(60, TargetReach.REACH_FAILS, Optional.of(TargetReach.REACH_FAILS));
+        lead(300, TargetReach.REACH_FAILS, Optional.empty());
+        assertThat(picture().isFiring(down.rule(), "web")).isTrue();
+
+        lead(60, TargetReach.REACH_ANSWERS, Optional.empty());
+        assertThat(control.view().open()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void namesDoNotResolveAgainBecauseTheirWitnessHasGoneQuiet(boolean returns) {
+        silentResolver = "10.0.0.53";
+        lead(60, Optional.of(TargetReach.REACH_FAILS));
+        lead(500, Optional.empty());
+        assertThat(control.view().resolved()).isEmpty();
+
+        lead(200, Optional.of(TargetReach.REACH_ANSWERS).filter(reach -> returns));
+        assertThat(control.view().resolved())
+                .extracting(AlertRecord::getResolveReason)
+                .containsExactly(returns ? "names resolve again" : "no longer measured from n2");
     }
 
     @ParameterizedTest
