@@ -20,6 +20,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each case runs on several seeds, after three healthy minutes. {@code -Dseeds} asks for more. */
 class CallSymptomsTest {
@@ -47,7 +49,7 @@ class CallSymptomsTest {
         return system;
     }
 
-    /** The trouble raises one symptom in time, which is over two minutes after the repair. */
+    /** The trouble raises one symptom in time, which is over two minutes after the repair, and returns with a relapse. */
     private static void raises(
             Consumer<CalledSystem> healthy,
             Consumer<CalledSystem> broken,
@@ -72,6 +74,14 @@ class CallSymptomsTest {
                     .allMatch(symptom ->
                             system.monitor.assessment(symptom.rule(), symptom.key()) instanceof Assessment.Healthy);
             assertThat(system.summaries()).as("after the repair, seed %d", seed).hasSize(1);
+            for (int firstSeconds : List.of(withinSeconds, 200)) {
+                CalledSystem relapse =
+                        after(seed, healthy).run(firstSeconds, broken).run(120, healthy);
+                relapse.raised.clear();
+                assertThat(relapse.run(withinSeconds + 10, broken).summaries())
+                        .as("a relapse after an outage of %d s, seed %d", firstSeconds, seed)
+                        .isNotEmpty();
+            }
         }
     }
 
@@ -154,6 +164,25 @@ class CallSymptomsTest {
         CalledSystem system =
                 after(1, QUERIES).run(60, each -> each.pair(HOST, "db").fails(REFUSED, 3));
         assertThat(system.run(20, QUERIES).ripe()).as("soon after the repair").isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {60, 110, 300})
+    void aSecondOutagePagesIfItsFailuresLoseTheirCallersName(int pauseSeconds) throws Exception {
+        Consumer<CalledSystem> named =
+                system -> system.pair("worker", "db").fails(ERROR, "53300", "too many clients", "", 4);
+        Consumer<CalledSystem> unnamed =
+                system -> system.pair(HOST, "db").fails(ERROR, "53300", "too many clients", "", 4);
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system =
+                    after(seed, QUERIES).run(120, named.andThen(unnamed)).run(pauseSeconds, QUERIES);
+            assertThat(system.ripe()).as("seed %d", seed).isEmpty();
+
+            assertThat(system.run(4, named).run(36, unnamed).ripe())
+                    .as("seed %d", seed)
+                    .singleElement()
+                    .matches(symptom -> Impact.loss(symptom) >= 0.5);
+        }
     }
 
     @Test

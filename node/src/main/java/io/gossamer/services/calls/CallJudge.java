@@ -138,6 +138,7 @@ public final class CallJudge {
         }
         forgetHandedBack(window, rows.keySet());
         pairs.forEach((key, pair) -> pair.add(rows.getOrDefault(key, List.of()), window));
+        endRetries();
         Map<PairBaseline, JudgedCalls> judged = new LinkedHashMap<>();
         pairs.forEach((key, pair) -> judged.put(
                 pair,
@@ -185,19 +186,36 @@ public final class CallJudge {
         return true;
     }
 
+    /** Ends the retries that began with a drop which is now over, unless another such drop goes on. */
+    private void endRetries() {
+        List<Long> ended = pairs.values().stream()
+                .map(pair -> pair.successes.endedDropMillis())
+                .filter(millis -> millis > 0)
+                .toList();
+        pairs.values().stream()
+                .filter(trying -> ended.stream().anyMatch(trying.retries::beganNear))
+                .filter(trying -> pairs.values().stream()
+                        .noneMatch(other -> other.successes.dropMillis() > 0
+                                && trying.retries.beganNear(other.successes.dropMillis())))
+                .forEach(trying -> trying.retries.endIfPaused());
+    }
+
     /** A connection that fails is gone before its program can be found. So the failures of known callers arrive as those of their host. */
     private boolean displacesOthers(PairBaseline unknown) {
         if (!isUnknown(unknown.caller) || unknown.errorsPerSecond() < 0.01) {
             return false;
         }
-        return pairs.values().stream()
-                .anyMatch(known -> isKnown(known.caller)
+        List<PairBaseline> displaced = pairs.values().stream()
+                .filter(known -> isKnown(known.caller)
                         && known.caller.getNode().equals(unknown.caller.getNode())
                         && known.callee().getName().equals(unknown.callee().getName())
                         && known.isEstablished()
                         && known.successes.areLost()
                         && known.successes.lostShare() >= CallLimits.STOPPED_SHARE / 2
-                        && unknown.retries.beganNear(known.successes.dropMillis()));
+                        && unknown.retries.beganNear(known.successes.dropMillis()))
+                .toList();
+        displaced.forEach(known -> known.successes.markTroubled());
+        return !displaced.isEmpty();
     }
 
     /** After the repair, the callers that failed without a name succeed with theirs. */
@@ -229,6 +247,9 @@ public final class CallJudge {
                                 program -> (program.equals(pair.caller.getProgram()) ? "" : program + " ") + CRASHED))
                         .orElse("");
         judged.put(pair, own.with(new JudgedCalls.Stop(stop.lastedMillis(), reason, stop.awaitsWork(), crashed)));
+        if (!reason.isEmpty()) {
+            pair.successes.markTroubled();
+        }
         if (!reason.isEmpty() || (pair.polls() && !stop.awaitsWork())) {
             suspects.add(pair);
         }

@@ -333,6 +333,9 @@ final class PairBaseline {
             delayed = delayed.withAbandoned(failed.count());
             failed = new Failures(0, failed.commonest(), "", 0);
         }
+        if (delayed.hanging() > 0 && successes.dropMillis() >= CallLimits.LONE_WAIT_MILLIS) {
+            successes.markTroubled();
+        }
         int bad = failed.count() + delayed.stalled();
         sinceHangMillis = delayed.hanging() > 0 ? 0 : sinceHangMillis + window.getDurationMillis();
         sinceBadMillis = bad > 0 ? 0 : sinceBadMillis + window.getDurationMillis();

@@ -29,10 +29,7 @@ final class Retries {
         boolean tried = !errors.isEmpty() || closed > 0;
         quietMillis = tried ? 0 : quietMillis + millis;
         if (quietMillis > Math.max(PAUSE_MILLIS_MIN, ageMillis / 2)) {
-            windows = 0;
-            failedWindows = 0;
-            closedWindows = 0;
-            failed = 0;
+            end();
         }
         windows += tried ? 1 : 0;
         failedWindows += errors.isEmpty() ? 0 : 1;
@@ -43,6 +40,22 @@ final class Retries {
         failure = errors.stream()
                 .max(Comparator.comparingInt(CallFailures::getCount))
                 .or(() -> failure);
+    }
+
+    /** The calls are back, so a pause is no back-off. A relapse must begin a run of its own. */
+    void endIfPaused() {
+        if (quietMillis > 0) {
+            end();
+        }
+    }
+
+    private void end() {
+        windows = 0;
+        failedWindows = 0;
+        closedWindows = 0;
+        failed = 0;
+        succeeded = 0;
+        ageMillis = 0;
     }
 
     /** Whether it goes on, as one restart or reload does not, and began about this long ago. */

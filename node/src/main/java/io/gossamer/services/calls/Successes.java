@@ -47,6 +47,9 @@ final class Successes {
     private double owed;
 
     private long catchingUpMillis;
+    private long endedDropMillis;
+    /** Whether the drop is known to be trouble, although its errors are not among this one's. */
+    private boolean troubled;
 
     /** When errors were last seen in excess, as the age of the drop then; negative before it. */
     private long errorsAgeMillis = Long.MIN_VALUE / 2;
@@ -89,14 +92,16 @@ final class Successes {
         owed = Math.max(
                 0, owed * Math.exp(-millis / HABIT_MILLIS) + (surge || areLost() ? usualPerMilli * millis - count : 0));
         shallowMillis = low && lostShare() < PLATEAU_SHARE_MAX ? shallowMillis + millis : 0;
+        endedDropMillis = low ? 0 : dropMillis;
         if (!low) {
             plateauAgeMillis = 0;
-            boolean ordinary = !displaced && dropMillis <= ORDINARY_DROP_MILLIS_MAX;
+            boolean ordinary = !displaced && !troubled && dropMillis <= ORDINARY_DROP_MILLIS_MAX;
             ordinaryDropMillis = Math.max(ordinaryDropMillis, ordinary ? (double) dropMillis : 0);
             ordinaryLostShare = Math.max(ordinaryLostShare, ordinary ? deepestLostShare : 0);
             deepestLostShare = 0;
             dropMillis = 0;
             displaced = false;
+            troubled = false;
             errorsAgeMillis = errors ? 0 : errorsAgeMillis - millis;
             return;
         }
@@ -172,6 +177,16 @@ final class Successes {
     /** For how long the rate has been low; 0 if it is not. */
     long dropMillis() {
         return dropMillis;
+    }
+
+    /** How long the drop lasted that has ended with the latest window; 0 if none has. */
+    long endedDropMillis() {
+        return endedDropMillis;
+    }
+
+    /** Keeps the present drop from becoming a habit, which would delay the alert of a relapse. */
+    void markTroubled() {
+        troubled = dropMillis > 0;
     }
 
     /** The drop's age, without the time in which the rate was only lower than usual. */
