@@ -20,7 +20,7 @@ final class FiguresPage {
     static String render(List<Part> parts, ResultStore store) throws IOException {
         Map<Part, Stored> measured = new LinkedHashMap<>();
         for (Part part : parts) {
-            store.latest(part).ifPresent(stored -> measured.put(part, stored));
+            store.latestOrKept(part).ifPresent(stored -> measured.put(part, stored));
         }
         List<String> machines = measured.values().stream()
                 .map(stored -> stored.result().machine())
@@ -38,8 +38,8 @@ final class FiguresPage {
         if (measured.values().stream()
                 .anyMatch(stored -> !stored.result().commit().equals(store.commit()))) {
             blocks.add("This page was written for commit `" + store.shortCommit()
-                    + "`. A part that ran on an earlier commit was not repeated,"
-                    + " because [its sources](../benchmarks.md#when-a-result-is-kept) are the same.");
+                    + "`. A part that ran on an earlier commit"
+                    + " [was not repeated](../benchmarks.md#when-a-result-is-kept).");
         }
         blocks.add(totals(parts, measured));
         for (Part part : parts) {

@@ -31,7 +31,7 @@ final class Headlines {
         StringBuilder items = new StringBuilder();
         List<Stored> shown = new ArrayList<>();
         for (Part part : parts) {
-            Optional<Stored> stored = store.latest(part);
+            Optional<Stored> stored = store.latestOrKept(part);
             for (Figure figure : part.figures()) {
                 if (stored.isPresent() && figure.headline().isPresent()) {
                     shown.add(stored.get());

@@ -7,7 +7,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
@@ -95,28 +94,17 @@ final class ReleaseRun {
         out.println("\nThe parts that are not measured take about " + minutes + " minutes on two cores.");
     }
 
-    /** Writes the figures into the manual and the README. A part without a result is named as not measured. */
+    /** Writes the figures into the manual and the README. A part that was not repeated keeps its last result. */
     void publish() throws IOException {
         if (store.isTrial()) {
             throw new Refusal("The results of a trial are never published.");
         }
-        if (pending().size() == parts.size()) {
-            throw new Refusal("No part was measured on commit " + store.commit() + "; see --list.");
-        }
+        boolean hasResults = false;
         for (Part part : parts) {
-            Optional<Stored> stored = store.latest(part);
-            if (stored.isPresent() && part.page().isPresent()) {
-                Path page = tree.page(part.page().get());
-                Files.copy(
-                        stored.get().directory().resolve(part.page().get()), page, StandardCopyOption.REPLACE_EXISTING);
-                if (part.sources().isPresent()) {
-                    Files.writeString(
-                            page,
-                            "\nThis ran at commit `" + stored.get().shortCommit() + "`.\n",
-                            StandardOpenOption.APPEND);
-                }
-                out.println("Wrote " + page);
-            }
+            hasResults |= store.latestOrKept(part).isPresent();
+        }
+        if (!hasResults) {
+            throw new Refusal("No part was measured on commit " + store.commit() + "; see --list.");
         }
         out.println("Wrote " + Files.writeString(tree.page(FiguresPage.FILE), FiguresPage.render(parts, store)));
         Path readme = tree.top().resolve(Headlines.FILE);
@@ -144,7 +132,7 @@ final class ReleaseRun {
                 throw new Refusal(
                         "The work tree changed while " + part.name() + " ran, so its result is not recorded.");
             }
-            store.save(attempt, result);
+            store.save(part, attempt, result);
             out.println("\n" + FiguresPage.table(part, result) + "\n");
             FiguresPage.unlistedMiss(part, result).ifPresent(out::println);
             out.println(part.name() + ": " + state(part));
@@ -239,7 +227,10 @@ final class ReleaseRun {
             if (part.needsFaults() && faults.isEmpty()) {
                 needs.add("--faults DIR");
             }
-            return "not measured" + (needs.isEmpty() ? "" : "; needs " + String.join(" and ", needs));
+            return store.latestOrKept(part)
+                            .map(kept -> "last measured at commit " + kept.shortCommit())
+                            .orElse("not measured")
+                    + (needs.isEmpty() ? "" : "; needs " + String.join(" and ", needs));
         }
         PartResult result = stored.get().result();
         int misses = Math.max(result.misses(part).size(), result.exitCode());

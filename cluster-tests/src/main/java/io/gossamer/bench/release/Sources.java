@@ -10,10 +10,11 @@ import java.util.stream.Stream;
  * @param unrelated git's glob patterns, in which {@code *} stays within a directory and {@code **} does not
  */
 record Sources(List<String> unrelated) {
-    /** All but the manual, the tests, CI, the options of Maven's own JVM, and this list. */
+    /** All but the manual, the results, the tests, CI, the options of Maven's own JVM, and this list. */
     static final Sources PRODUCT = new Sources(List.of(
             "*.md",
             "docs/**",
+            WorkTree.RESULTS + "**",
             "*/src/test/**",
             ".ci/run",
             ".ci/lint/**",

@@ -7,11 +7,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The git checkout that is measured. The pages that a release run writes do not count as changes to it. */
+/** The git checkout that is measured. The files that a release run writes do not count as changes to it. */
 record WorkTree(Path top) {
     static final String PAGES = "docs/reference/";
+    /** Holds the last result of each part, so that a run can continue on another machine. */
+    static final String RESULTS = "cluster-tests/figures/";
+
     private static final List<String> GENERATED =
-            List.of(Headlines.FILE, PAGES + FiguresPage.FILE, PAGES + "scoreboard.md");
+            List.of(Headlines.FILE, PAGES + FiguresPage.FILE, PAGES + "scoreboard.md", RESULTS);
 
     /** The full id of a commit, such as {@code HEAD}. */
     String commit(String name) throws IOException {
@@ -34,6 +37,10 @@ record WorkTree(Path top) {
 
     Path page(String file) {
         return top.resolve(PAGES + file);
+    }
+
+    Path result(Part part) {
+        return top.resolve(RESULTS + part.name() + ".json");
     }
 
     /** Modified and untracked files, as {@code git status --short} lists them. */

@@ -155,6 +155,26 @@ class ReleaseRunTest {
     }
 
     @Test
+    void aRunContinuesOnAnotherMachineAndCommitWithTheResultsInTheCheckout() throws Exception {
+        run(false).measure(parts.subList(0, 1), false);
+        run(false).measure(parts.subList(0, 1), true);
+        String first = store(false).shortCommit();
+        commitFile("source");
+        shell("rm -r ../state");
+
+        run(false).list();
+        run(false).measure(parts.subList(1, 2), false);
+        run(false).publish();
+
+        assertThat(printed.toString(UTF_8)).contains("last measured at commit " + first);
+        assertThat(page())
+                .content()
+                .containsSubsequence("## one", "ran at commit `" + first, "the last of 2 runs", "| Time | 3 s |")
+                .containsSubsequence("## two", "ran at commit `" + store(false).shortCommit());
+        assertThat(readme()).content().contains("Part one took", "Part two took");
+    }
+
+    @Test
     void aFixInRaftRepeatsOnlyThePartsThatDependOnItAndThePagesNameEachCommit() throws Exception {
         parts = List.of(
                 part("one", "echo new > \"$1/scoreboard.md\"; echo '{\"seconds\":3}'")
