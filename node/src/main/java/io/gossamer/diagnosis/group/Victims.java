@@ -50,7 +50,7 @@ final class Victims {
                 ? unexplained
                         || (site || !ofCalls)
                                 && incident.symptoms.stream()
-                                        .noneMatch(other -> isDueSite(other, mesh)
+                                        .noneMatch(other -> (isDueSite(other, mesh) || isUncounted(other, mesh))
                                                 && (isTargetOf(symptom, other)
                                                         || Math.abs(mesh.onsetNanos(other) - onset)
                                                                 <= PagingLimits.SITES_TOGETHER_NANOS))
@@ -81,6 +81,14 @@ final class Victims {
 
     private static boolean isDueSite(AlertRecord alert, Mesh mesh) {
         return mesh.isSite(alert) && !isOfCalls(alert) && Paging.isDue(alert);
+    }
+
+    /** A new leader does not know which services are sites until their nodes have reported. */
+    private static boolean isUncounted(AlertRecord alert, Mesh mesh) {
+        return alert.getRule().equals(ServiceRule.ERRORS.ruleName)
+                && !isOfCalls(alert)
+                && Paging.isDue(alert)
+                && mesh.counts(alert).isEmpty();
     }
 
     private static boolean isOfCalls(AlertRecord symptom) {

@@ -298,6 +298,19 @@ class IncidentPlanTest {
     }
 
     @Test
+    void aNewLeaderDoesNotAnnounceTheTargetOfASiteThatHasYetToReport() throws Exception {
+        incident("db");
+        target().setCauseId("incident db");
+        alert("shop", "service_errors").putLabels("service", "shop").setCauseId("incident db");
+        evaluate(60, Findings.NONE);
+        assertThat(links.plan().victims()).isEmpty();
+
+        alerts.remove("shop");
+        evaluate(60, Findings.NONE);
+        assertThat(links.plan().victims()).containsOnlyKeys("target_down home");
+    }
+
+    @Test
     void anUnrelatedOutageDoesNotTakeOverAnIncident() throws Exception {
         incident("blog");
         slow("shop").setCauseId("incident blog");
