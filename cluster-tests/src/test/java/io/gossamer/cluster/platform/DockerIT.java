@@ -103,6 +103,10 @@ class DockerIT {
                     "docker exec shop-feed-1 sh -c 'dd if=/dev/zero of=/cache bs=1M count=230; sleep 15; cat /dev/zero >>/cache || true'");
             host.awaitPages(
                     WAIT_SECONDS, List.of("host_disk_\\w+: .*the containers of shop/feed have written 2\\d\\d MiB.*"));
+            // The helper goes on reporting while the disk is full.
+            host.await(WAIT_SECONDS, "cat /var/lib/gossamer-docker/containers.json", "\"layerBytes\":3");
+            assertThat(host.sh("systemctl show -P NRestarts gossamer-docker").strip())
+                    .isEqualTo("0");
         }
     }
 

@@ -1,14 +1,11 @@
 package io.gossamer.workloads.docker.helper;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.gossamer.workloads.model.Fields;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Map;
@@ -282,9 +279,7 @@ final class ContainerTable {
     /** Replaces the file, or only renews its time if nothing has changed. */
     void save(long nowMillis) throws IOException {
         if (changed || !Files.exists(file)) {
-            Path next = file.resolveSibling("containers.new");
-            Files.write(next, root.toString().getBytes(UTF_8));
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            StateFile.write(file, root.toString());
             changed = false;
         } else {
             Files.setLastModifiedTime(file, FileTime.fromMillis(nowMillis));

@@ -59,7 +59,7 @@ public final class DockerHelper {
         this.files = files;
         table = new ContainerTable(files.state(), System.currentTimeMillis());
         inspector = new Inspector(engine, table);
-        sizes = new LayerSizes(engine, files.directory().toFile());
+        sizes = new LayerSizes(engine, files.directory().toFile(), () -> events.offer(Fields.NONE));
         logs = new LogRelay(engine, files.logs(), () -> events.offer(Fields.NONE));
     }
 

@@ -19,12 +19,17 @@ final class LayerSizes {
 
     private final Engine engine;
     private final File disk;
+    private final Runnable wake;
     private final AtomicBoolean asking = new AtomicBoolean();
     private final AtomicReference<@Nullable Map<String, Long>> reply = new AtomicReference<>();
     private double askedUse;
 
-    /** @param disk a file on the file system that holds the containers */
-    LayerSizes(Engine engine, File disk) {
+    /**
+     * @param disk a file on the file system that holds the containers
+     * @param wake is called on another thread when an {@link #update} is due
+     */
+    LayerSizes(Engine engine, File disk, Runnable wake) {
+        this.wake = wake;
         this.engine = engine;
         this.disk = disk;
     }
@@ -48,6 +53,7 @@ final class LayerSizes {
     private void ask() {
         try {
             reply.set(engine.layerBytes());
+            wake.run();
         } catch (IOException | RuntimeException e) {
             DockerHelper.warn("Failed to get the sizes of the containers: " + DockerHelper.reason(e));
         } finally {
