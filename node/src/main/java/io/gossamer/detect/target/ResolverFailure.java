@@ -69,7 +69,7 @@ final class ResolverFailure {
                         .filter(alert -> alert.getSubject().startsWith(SUBJECT))
                         .isPresent();
         Finding finding = shared
-                ? ofResolver(picture, first)
+                ? ofResolver(first)
                 : new Finding(first.kind(), KEY, first.subject(), first.summary(), first.labels(), first.evidence());
         SortedSet<NodeId> lost = new TreeSet<>();
         targets.forEach(target -> lost.add(LostNodes.ofTarget(target.key())));
@@ -77,7 +77,7 @@ final class ResolverFailure {
     }
 
     /** It has the labels that all its targets share, so that routes by team still apply. */
-    private Finding ofResolver(MeshPicture picture, Finding first) {
+    private Finding ofResolver(Finding first) {
         Map<String, String> labels = new TreeMap<>(first.labels());
         targets.forEach(target -> labels.entrySet().retainAll(target.labels().entrySet()));
         labels.remove("target");
