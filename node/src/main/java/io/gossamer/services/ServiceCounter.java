@@ -36,6 +36,9 @@ final class ServiceCounter implements ShareEvidence.Counts {
     private static final int QUEUES_MAX = 8;
     private static final int PROGRAMS_MAX = 4;
     private static final int SLOW_OPERATIONS_MAX = 16;
+    /** Of the calls that hang, this many count in a step even if fewer are usually made. */
+    private static final int HANGING_MIN = 2;
+
     private static final int REQUEST_TIMEOUT = 408;
 
     /** One finished request. {@code atMillis} is its end, on the monotonic clock. */
@@ -318,8 +321,15 @@ final class ServiceCounter implements ShareEvidence.Counts {
     void addCalls(JudgedCalls calls, long nowMillis) {
         moveTo(nowMillis);
         int failed = calls.failures().count();
-        int stalled = calls.delays().stalled();
-        int count = Math.max(calls.succeeded() + failed + calls.delays().hanging(), stalled);
+        // A call that waits counts in every step. A pile of them would pass for traffic, beside which failures seem
+        // rare.
+        int hanging = (int) Math.min(
+                calls.delays().hanging(), Math.max(HANGING_MIN, calls.habit().usualPerSecond() * stepMillis / 1e3));
+        if (calls.succeeded() == 0 && failures.hasEpisode() && stalls.hasBeenRipe()) {
+            hanging = Math.min(hanging, failed);
+        }
+        int stalled = calls.delays().stalled() - calls.delays().hanging() + hanging;
+        int count = Math.max(calls.succeeded() + failed + hanging, stalled);
         add(Field.COUNT, count);
         add(Field.SPANS, (int) Math.ceil(count * calls.watchedShare()));
         add(Field.UNTIMED, count - Math.min(count, calls.delays().timed()));

@@ -171,6 +171,11 @@ final class ShareBaseline {
         return episode != null && nowMillis < episode.heldUntilMillis;
     }
 
+    /** Whether the current trouble has been enough for an alert. */
+    boolean hasBeenRipe() {
+        return episode != null && episode.ripeMillis > episode.startMillis;
+    }
+
     boolean hasEpisode() {
         return episode != null;
     }

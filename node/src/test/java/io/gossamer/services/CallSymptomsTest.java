@@ -186,6 +186,51 @@ class CallSymptomsTest {
     }
 
     @Test
+    void theFailuresOfAQuietCallerWhoseCallsPiledUpEndWithTheRepair() throws Exception {
+        Consumer<CalledSystem> healthy =
+                QUERIES.andThen(system -> system.pair("scraper", "db").calls(0.5, 1));
+        Consumer<CalledSystem> piles = system -> system.pair("scraper", "db").waits(25, system.seconds / 2.0 + 1);
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, healthy)
+                    .run(54, QUERIES.andThen(piles))
+                    .run(52, QUERIES.andThen(piles).andThen(each -> each.pair("scraper", "db")
+                            .fails(ERROR, "53300", "too many clients", "", 0.5)));
+            assertThat(system.ripe()).as("seed %d", seed).isNotEmpty();
+
+            assertThat(system.run(90, healthy).monitor.symptoms())
+                    .as("seed %d", seed)
+                    .isEmpty();
+        }
+    }
+
+    @Test
+    void aHangThatBeginsWithAFewFailuresPages() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, QUERIES)
+                    .run(4, each -> each.pair("worker", "db").fails(ERROR, "57014", "canceled", "", 5))
+                    .run(40, each -> each.pair("worker", "db").waits(4, each.seconds));
+            assertThat(system.summaries()).as("seed %d", seed).anyMatch(text -> text.contains("get no answer"));
+        }
+    }
+
+    @Test
+    void aJobThatTakesAllConnectionsIsNotTheVictimOfItsOwnRetries() throws Exception {
+        isQuiet(QUERIES, 300, QUERIES.andThen(system -> system.pair("export", "db")
+                .calls(system.seconds <= 2 ? 20 : 0, 1)
+                .open(40, 0)
+                .fails(ERROR, "53300", "too many clients", "", 5)));
+    }
+
+    @Test
+    void callsThatAllTimeOutAreNotCalledSlow() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, QUERIES)
+                    .run(60, each -> each.pair("worker", "db").timesOut(each.seconds <= 12 ? 0 : 1, 2_000));
+            assertThat(system.summaries()).as("seed %d", seed).isNotEmpty().noneMatch(text -> text.contains("slow"));
+        }
+    }
+
+    @Test
     void aStoreThatRejectsOnlyWritesPages() throws Exception {
         Consumer<CalledSystem> reads =
                 system -> system.pair("worker", "db").protocol("postgresql").calls("SELECT", 200, 1);

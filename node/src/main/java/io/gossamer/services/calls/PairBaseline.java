@@ -61,6 +61,7 @@ final class PairBaseline {
 
     private long pausedMillis;
     private long openMillis;
+    private long succeededMillis;
     private long calls;
     private long idleMillis;
     private long sinceSuccessMillis;
@@ -332,6 +333,8 @@ final class PairBaseline {
         } else if (areGivenUp(failed, delayed)) {
             delayed = delayed.withAbandoned(failed.count());
             failed = new Failures(0, failed.commonest(), "", 0);
+        } else if (counts.getSucceeded() + failed.count() + delayed.hanging() == 0 && successes.areLost()) {
+            delayed = delayed.stalled() > 0 ? delayed.withAbandoned(Math.min(delayed.stalled(), abandoned())) : delayed;
         }
         if (delayed.hanging() > 0 && successes.dropMillis() >= CallLimits.LONE_WAIT_MILLIS) {
             successes.markTroubled();
@@ -364,6 +367,13 @@ final class PairBaseline {
                         ? Optional.of(new JudgedCalls.Stop(
                                 successes.stopMillis(), "", !isOpaque() && counts.getPolling() > 0, Optional.empty()))
                         : Optional.empty());
+    }
+
+    private int abandoned() {
+        return excess.stream()
+                .filter(each -> each.getKind() == CallFailures.Kind.ABANDONED)
+                .mapToInt(CallFailures::getCount)
+                .sum();
     }
 
     private Optional<Rates> queueWrites() {
@@ -503,7 +513,7 @@ final class PairBaseline {
                 || unlearned.stream().anyMatch(Window::lostOperation)
                 || (successes.dropMillis() > 0 && sinceSuspectMillis < CallLimits.RESTART_MILLIS)
                 || (successes.dropMillis() > 0 && sinceBadMillis < CallLimits.QUIET_ADOPTION_MILLIS);
-        if (!troubled && hasCaughtUp()) {
+        if (!troubled && (hasCaughtUp() || hasOnlyStarted())) {
             adopt();
         }
         boolean dropped = isEstablished() && successes.dropMillis() > 0;
@@ -534,7 +544,15 @@ final class PairBaseline {
                 && sinceBadMillis > CallLimits.TOGETHER_MILLIS;
     }
 
+    /** A job that opens its connections at the start, and gets no more, has no usual calls to lose. */
+    private boolean hasOnlyStarted() {
+        return !isEstablished()
+                && successes.dropMillis() >= CallLimits.LAG_MILLIS / 2
+                && succeededMillis <= CallLimits.LAG_MILLIS / 2;
+    }
+
     private void learn(CallCounts past, long millis) {
+        succeededMillis += past.getSucceeded() > 0 ? millis : 0;
         calls += past.getSucceeded() + past.getOneWay();
         openMillis += past.getOpen() > 0 ? millis : 0;
         pausedMillis += calls > 0 || openMillis > 0 ? millis : 0;
