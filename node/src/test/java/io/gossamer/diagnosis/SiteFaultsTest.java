@@ -458,6 +458,19 @@ class SiteFaultsTest {
                 .endsWith("; export on n1 holds 40 of its 60 connections");
     }
 
+    @Test
+    void connectionsThatTwoProgramsMayHoldAreNotGivenToOne() throws Exception {
+        assertThat(explain(
+                        CART_HANGS.replace("port: 8000 } }", "port: 8000 open: 60 } }")
+                                + "instances { name: 'export' } instances { name: 'billing' }"
+                                + " flows { callers: ['export', 'billing'] address: '127.0.0.1' port: 8000 open: 40 }",
+                        ""))
+                .map(CauseSuspect::getDescription)
+                .singleElement()
+                .asString()
+                .endsWith("; billing or export on n1 holds 40 of its 60 connections");
+    }
+
     @ParameterizedTest
     @CsvSource({"'', 1", "USER has no such account, 0"})
     void linesThatDifferByANameCountTogetherUnlessSuchLinesAreUsual(String chronic, int causes) throws Exception {

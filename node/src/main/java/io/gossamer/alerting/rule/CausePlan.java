@@ -28,6 +28,9 @@ public record CausePlan(
     /** The rule of the alerts that stand for incidents. */
     public static final String RULE = PagingLimits.INCIDENT_RULE;
 
+    /** Marks the evidence that says who holds a lock or a server's connections. */
+    public static final String HOLDER_SIGNAL = "holder";
+
     /** Ends the loss of calls that hang. */
     public static final String NO_ANSWER = " get no answer";
 

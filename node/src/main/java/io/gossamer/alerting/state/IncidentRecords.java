@@ -98,7 +98,9 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
 
     private void record(AlertRecord.Builder alert, CauseSuspect diagnosis) {
         CauseSuspect before = alert.getCause();
-        boolean changed = !before.getSubject().equals(diagnosis.getSubject())
+        boolean holderFound = namesHolder(diagnosis) && !namesHolder(before);
+        boolean changed = holderFound
+                || !before.getSubject().equals(diagnosis.getSubject())
                 || !before.getIdentity().equals(diagnosis.getIdentity())
                 || !before.getMechanism().equals(diagnosis.getMechanism())
                 || (diagnosis.getSymptom().equals("errors")
@@ -117,7 +119,8 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
                 && before.getSymptom().equals(diagnosis.getSymptom());
         // Calls that hang fail sooner or later. That is no news, and nor are the failures with which the incident
         // began.
-        boolean failsAsExpected = (before.getLoss().endsWith(CausePlan.NO_ANSWER)
+        boolean failsAsExpected = !holderFound
+                && (before.getLoss().endsWith(CausePlan.NO_ANSWER)
                         || alert.getLabelsOrDefault("symptom", "").equals("errors"))
                 && before.getIdentity().equals(diagnosis.getIdentity())
                 && before.getMechanism().equals(diagnosis.getMechanism())
@@ -135,6 +138,11 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
         if (changed || alert.getDescribedAt().equals(now)) {
             alert.setCause(diagnosis);
         }
+    }
+
+    private static boolean namesHolder(CauseSuspect suspect) {
+        return suspect.getEvidenceList().stream()
+                .anyMatch(each -> each.getSignal().equals(CausePlan.HOLDER_SIGNAL));
     }
 
     /** A notification that is still waiting in its group will carry the latest text anyway. */

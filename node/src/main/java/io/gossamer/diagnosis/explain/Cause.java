@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.explain;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
@@ -67,7 +68,7 @@ public record Cause(
     public static final String STUCK_POOL_SIGNAL = "pool";
 
     /** The signal of the evidence that names who holds a lock, or most connections. */
-    public static final String HOLDER_SIGNAL = "holder";
+    public static final String HOLDER_SIGNAL = CausePlan.HOLDER_SIGNAL;
 
     /** One that is not known to hurt any request. */
     public static Cause harmless(CauseSuspect suspect, ServiceId service) {

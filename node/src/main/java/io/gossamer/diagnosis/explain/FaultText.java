@@ -482,7 +482,8 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             case IN_TRANSACTION -> name + " has a transaction open at " + other;
             case CONNECTS_FROM -> name + " is connected to " + other;
             case HOLDS, KEEPS_OPEN ->
-                name + " keeps " + connections(seen) + " to " + other + " open, usually " + Math.round(seen.usual());
+                (seen.is(Kind.HOLDS) ? Holders.candidates(seen, scene, this::name) : name) + " keeps "
+                        + connections(seen) + " to " + other + " open, usually " + Math.round(seen.usual());
             case BACKED_UP -> Math.round(seen.value() / 1000) + " kB from " + name + " wait to be sent";
             case WAITS ->
                 name + " waits for " + other + " on " + connections(seen) + ", usually " + Math.round(seen.usual());

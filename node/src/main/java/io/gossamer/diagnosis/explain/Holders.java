@@ -80,6 +80,23 @@ final class Holders {
                 : (owners.isEmpty() ? "a client" : names) + " on " + host.get();
     }
 
+    /** The sockets of programs with one user may count for each of them. */
+    static String candidates(Observation holds, Scene scene, Function<Entity, String> names) {
+        List<Entity> alike = holds.pointsAt().stream()
+                .flatMap(endpoint -> scene.topology.resolve(endpoint).stream())
+                .flatMap(server -> scene.topology.pointingAt(server, Kind.HOLDS).stream())
+                .filter(other -> other.pointsAt().equals(holds.pointsAt())
+                        && Math.round(other.value()) == Math.round(holds.value())
+                        && other.entity().node().equals(holds.entity().node()))
+                .map(Observation::entity)
+                .distinct()
+                .toList();
+        return alike.size() <= 1
+                ? names.apply(holds.entity())
+                : alike.stream().map(Entity::name).sorted().collect(Collectors.joining(" or ")) + " on "
+                        + holds.entity().node();
+    }
+
     /** Who holds most of a full server's connections, or who has just come to one that stopped answering. */
     private static Optional<Clause> ofConnections(Fault fault, Scene scene, Function<Entity, String> names) {
         boolean full = fault.is(Mechanism.LIMIT, Mechanism.CROWDED);
@@ -96,7 +113,7 @@ final class Holders {
                         2 * most.value() > total && total > 0 && (full || most.value() >= CauseThresholds.CROWD_MIN))
                 .map(most -> new Clause(
                         most,
-                        names.apply(most.entity()) + " holds " + Math.round(most.value()) + " of its "
+                        candidates(most, scene, names) + " holds " + Math.round(most.value()) + " of its "
                                 + Math.round(Math.max(total, most.value())) + " connections"))
                 .or(() -> suspects.stream()
                         .filter(each ->

@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gives each symptom the best fault that the rules find, and joins the symptoms that have the same one. */
 public final class Ranking {
@@ -336,7 +337,7 @@ public final class Ranking {
     /** Where calls are measured, it is not enough that a program could be behind a call of its host. */
     private boolean meet(ServiceId one, Set<Entity> reach, ServiceId other, Set<Entity> otherReach) {
         return !Collections.disjoint(reach, otherReach)
-                && (!(view(one).isOfCalls() || view(other).isOfCalls())
+                && (Stream.of(view(one), view(other)).noneMatch(view -> view.isOfCalls() || view.isOfStop())
                         || !Collections.disjoint(
                                 view(one).sureReach(), view(other).sureReach())
                         || !Collections.disjoint(view(one).openToGuesses(), otherReach)

@@ -139,6 +139,7 @@ final class SymptomGroups {
     /** The sample of a lasting fault moves on, and its onset with it. It must not seem to begin with an alert that comes later. */
     private Cause withKnownOnset(Cause cause) {
         return withIdentity(cause)
+                .filter(alert -> !Updates.isLaterFault(cause.suspect(), alert.getCause()))
                 .map(alert -> alert.getCause().getOnset())
                 .filter(onset -> Timestamps.compare(onset, cause.suspect().getOnset()) < 0)
                 .map(onset -> cause.with(Phrases.withOnset(cause.suspect(), onset)))

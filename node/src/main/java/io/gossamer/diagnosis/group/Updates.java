@@ -9,11 +9,15 @@ import io.gossamer.diagnosis.explain.rules.Proof;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
 /** Decides whether a new explanation replaces an incident's present one. An update must tell more. */
 final class Updates {
+    /** The effects of one fault show within this time. */
+    private static final long LATER_NANOS = Duration.ofMinutes(1).toNanos();
+
     private Updates() {}
 
     /** @param lead has a known cause */
@@ -41,9 +45,20 @@ final class Updates {
         long laterNanos = Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset());
         boolean stoppedSince = found.getMechanism().equals(Mechanism.STOPPED.label())
                 && !(same && found.getMechanism().equals(before.getMechanism()));
-        return laterNanos > 0 && !stoppedSince && (same || laterNanos < SymptomGroups.CLOSE_NANOS)
+        return laterNanos > 0
+                        && !stoppedSince
+                        && !isLaterFault(found, before)
+                        && (same || laterNanos < SymptomGroups.CLOSE_NANOS)
                 ? Phrases.withOnset(found, before.getOnset())
                 : found;
+    }
+
+    /** Whether the culprit has begun to fail in another way, which has its own onset. */
+    static boolean isLaterFault(CauseSuspect found, CauseSuspect before) {
+        return !found.getMechanism().isEmpty()
+                && !before.getMechanism().isEmpty()
+                && !found.getMechanism().equals(before.getMechanism())
+                && Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset()) > LATER_NANOS;
     }
 
     /** Whether it only shows how a fault that already had its reason is repaired, as a restart or slow first answers do. */

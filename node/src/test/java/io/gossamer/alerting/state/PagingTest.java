@@ -324,6 +324,11 @@ class PagingTest {
                 .containsExactly(false, false, false, true);
     }
 
+    @Test
+    void aHolderThatIsFoundAfterTheFirstPageIsSentOnce() {
+        assertThat(resent("db errors", "db holder errors", "db holder errors")).containsExactly(false, true, false);
+    }
+
     private List<Boolean> resent(String... diagnoses) {
         AlertRecord.Builder cause = AlertRecord.newBuilder()
                 .setId("c")
@@ -336,6 +341,8 @@ class PagingTest {
                     .setSubject(diagnosis.substring(0, diagnosis.indexOf(' ')))
                     .setSymptom(diagnosis.endsWith("errors") ? "errors" : "latency")
                     .setLoss(diagnosis.endsWith("hang") ? "calls" + CausePlan.NO_ANSWER : "")
+                    .addEvidence(CauseSuspect.Evidence.newBuilder()
+                            .setSignal(diagnosis.contains("holder") ? CausePlan.HOLDER_SIGNAL : "calls"))
                     .build();
             StateMoment now = StateMoment.newBuilder().setStateNanos(++second).build();
             CausePlan plan = new CausePlan(

@@ -88,6 +88,19 @@ class OverlappingCallsTest {
         assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
     }
 
+    @Test
+    void aWorkerThatHasStoppedIsNotConnectedWithASiteThatMightCallItsQueue() {
+        Entity portal = Entity.instance("h1", "portal");
+        facts.add(portal, Edge.Kind.LISTENS_ON, Entity.endpoint("h1", "0.0.0.0", 8000), NOW);
+        facts.add(portal, Edge.Kind.INSTANCE_OF, Entity.service("portal"), NOW);
+        complain(Entity.service("portal"), "portal");
+        facts.add(seen(CARTS, Kind.CALLS_STOPPED).pointingAt(TO_CACHE));
+        facts.add(Entity.service("carts"), Edge.Kind.MEASURED_AT, CARTS, NOW);
+        complain(Entity.service("carts"), "carts");
+
+        assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
+    }
+
     private void getsStatus(Entity caller, String server, Entity callee, String status) {
         facts.add(caller, Edge.Kind.CALLS, callee, NOW);
         facts.add(

@@ -2,6 +2,7 @@ package io.gossamer.diagnosis.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.Locus;
@@ -47,6 +48,17 @@ class UpdatesTest {
         CauseSuspect found = suspect(program, mechanism).build();
 
         assertThat(choose(sent.build(), found, program, seconds)).isEqualTo(replaces ? found : sent.build());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"limit, 125, 125", "limit, 20, 0", "error, 125, 0"})
+    void anotherFaultOfTheSameServerHasItsOwnOnset(String mechanism, int foundSeconds, int statedSeconds) {
+        CauseSuspect sent = suspect("db", "error").setOnset(Timestamps.EPOCH).build();
+        CauseSuspect found = suspect("db", mechanism)
+                .setOnset(Timestamps.fromSeconds(foundSeconds))
+                .build();
+
+        assertThat(choose(sent, found, "db", 10).getOnset().getSeconds()).isEqualTo(statedSeconds);
     }
 
     @Test
