@@ -19,6 +19,10 @@ import java.util.stream.Stream;
 final class LocalParties {
     private static final long REMEMBERED_MILLIS = Duration.ofHours(6).toMillis();
     private static final long REFRESH_MILLIS = 10_000;
+
+    /** A new program is found within this time. Until then, its sockets may seem to be those of another program of its user. */
+    private static final long SETTLED_MILLIS = 45_000;
+
     private static final int ENTRIES_MAX = 4_096;
     static final String UNOWNED = "port ";
 
@@ -42,6 +46,9 @@ final class LocalParties {
 
     /** By user and control group, the user's name, if several programs have had them. */
     private final Map<CallReport.Owner, String> users = new HashMap<>();
+
+    /** When each owner in {@link #owners} was first reported. */
+    private final Map<CallReport.Owner, Long> firstMillis = new HashMap<>();
 
     private long askedMillis;
 
@@ -83,11 +90,16 @@ final class LocalParties {
         if (due) {
             askedMillis = report.getAtMillis();
             kept.keySet().retainAll(present);
+            firstMillis.keySet().retainAll(present);
         }
+        present.forEach(owner -> firstMillis.putIfAbsent(owner, report.getAtMillis()));
         owners = kept;
         // A lasting socket keeps its program, but a user and a control group may get another.
-        present.removeIf(
-                owner -> kept.containsKey(owner) && !(due && (owner.getInode() == 0 || "".equals(kept.get(owner)))));
+        present.removeIf(owner -> kept.containsKey(owner)
+                && !(due
+                        && (owner.getInode() == 0
+                                || "".equals(kept.get(owner))
+                                || report.getAtMillis() - firstMillis.getOrDefault(owner, 0L) < SETTLED_MILLIS)));
         return due || !present.isEmpty() ? Optional.of(present) : Optional.empty();
     }
 

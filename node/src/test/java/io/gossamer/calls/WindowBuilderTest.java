@@ -129,6 +129,16 @@ class WindowBuilderTest {
     }
 
     @Test
+    void aLastingSocketGoesToItsProgramOnceThatHasBeenFound() {
+        CallReport.Row.Builder row = row("127.0.0.1", "127.0.0.1", 6379).setOwner(WORKER);
+        assertThat(pairs(row)).containsExactly("worker > Redis");
+
+        byOwner = Map.of(WORKER, "report");
+        nowMillis += 20_000;
+        assertThat(pairs(row)).containsExactly("report > Redis");
+    }
+
+    @Test
     void aUserThatGetsASecondProgramKeepsOnlyItsApplicationsCallsToStores() {
         CallReport.Owner shared = owner(33, 0);
         CallReport.Row.Builder[] rows = {

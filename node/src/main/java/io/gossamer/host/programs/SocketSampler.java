@@ -89,6 +89,9 @@ final class SocketSampler {
     /** By inode, who may hold each socket of the latest sample. */
     private Map<Long, List<Family>> holders = Map.of();
 
+    /** Of those, the sockets that were found among a program's descriptors. */
+    private Set<Long> certain = Set.of();
+
     /** A program stays in the samples for as long as it runs, so that one without connections does not seem to have ended. */
     private Set<ProcessEntry> sampled = Set.of();
 
@@ -160,6 +163,7 @@ final class SocketSampler {
                 .forEach(pass::instance);
         discovery.networks().stream().skip(1).forEach(pass::addContainer);
         holders = pass.seen;
+        certain = pass.searched;
         sampled = Set.copyOf(pass.byRoot.keySet());
         if (Math.max(holders.size(), unix.size()) >= SocketLimits.REMEMBERED_MAX) {
             limits.rememberedCut.incrementAndGet();
@@ -176,6 +180,7 @@ final class SocketSampler {
     private final class Pass {
         final SocketOwners owners = discovery.owners();
         final Map<Long, List<Family>> seen = new HashMap<>();
+        final Set<Long> searched = new HashSet<>();
         final Map<String, SocketSample.Instance.Builder> instances = new TreeMap<>();
         final Map<ProcessEntry, SocketSample.Instance.Builder> byRoot = new HashMap<>();
         final Map<Integer, SocketSample.Instance.Builder> byPort = new HashMap<>();
@@ -362,10 +367,16 @@ final class SocketSampler {
         /** A process that is newer than the last scan is found later, so only a certain holder is remembered. */
         List<Family> holdersOf(long cgroup, int uid, long inode) {
             List<Family> known = holders.getOrDefault(inode, List.of());
-            List<Family> found =
-                    known.size() == 1 && !known.get(0).root().gone ? known : owners.holders(cgroup, uid, inode);
+            boolean remembered = known.size() == 1
+                    && certain.contains(inode)
+                    && !known.get(0).root().gone;
+            List<Family> found = remembered ? known : owners.holders(cgroup, uid, inode);
             if (seen.size() < SocketLimits.REMEMBERED_MAX) {
                 seen.put(inode, found);
+                if (remembered
+                        || (found.size() == 1 && owners.candidates(cgroup, uid).size() > 1)) {
+                    searched.add(inode);
+                }
             }
             return found;
         }

@@ -56,6 +56,21 @@ class SocketSamplerTest {
         return sampler.sample(host.tracker.servers(), sockets, List.of(), List.of(), 0);
     }
 
+    @Test
+    void theSocketsOfAProgramThatIsTooNewToBeKnownAreNotLeftWithItsSibling() throws IOException {
+        host.process(100, "billing", 100, "/");
+        host.descriptors(100, 50, 1);
+        host.pass(2);
+        SocketSampler sampler = host.sampler(Pods.NONE, limits);
+        host.process(200, "report", 100, "/");
+        host.descriptors(200, 7, 1);
+        sample(sampler, 0, 1, 100);
+
+        host.pass(20);
+
+        assertThat(sample(sampler, 0, 1, 100).getFlows(0).getCallersList()).containsExactly("report");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
