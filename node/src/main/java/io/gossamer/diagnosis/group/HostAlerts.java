@@ -91,6 +91,9 @@ final class HostAlerts {
     /** Whichever pages first hides the other, so the same host and about the same time are not enough. */
     private static boolean fitsShortage(AlertRecord alert, Cause cause) {
         CauseSuspect suspect = cause.suspect();
+        if (isEarlierKill(alert, Timestamps.toMillis(suspect.getOnset()))) {
+            return false;
+        }
         // A program that says that it is full has not been killed. Only its platform can report both.
         boolean fitsLimit = !alert.getRule().equals("host_oom_kill")
                 || suspect.getEvidenceList().stream()
@@ -110,6 +113,13 @@ final class HostAlerts {
         return !guess
                 && laterMillis <= SAMPLE_LAG_MILLIS_MAX
                 && (!alert.getRule().equals("host_oom_kill") || cause.mayHaveBeenKilled());
+    }
+
+    /** The alert of an OOM kill stays open for minutes, but the kill took effect at once. A further kill renews its text. */
+    static boolean isEarlierKill(AlertRecord alert, long onsetMillis) {
+        long killMillis = Math.max(
+                alert.getPendingAt().getWallUnixMillis(), alert.getDescribedAt().getWallUnixMillis());
+        return alert.getRule().equals("host_oom_kill") && onsetMillis - killMillis > SAMPLE_LAG_MILLIS_MAX;
     }
 
     /** Whether a file system is known to hold the files of other programs than the guilty one. */

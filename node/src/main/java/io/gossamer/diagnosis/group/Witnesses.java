@@ -32,7 +32,10 @@ final class Witnesses {
         Optional<Cause> likely = findings.explanation().causes().stream()
                 .filter(cause -> cause.share(SymptomAlerts.id(symptom)) >= 2 * CauseThresholds.SHARE_MIN)
                 .findFirst();
+        long onsetMillis = mesh.onsetsMillis()
+                .getOrDefault(symptom.getId(), symptom.getPendingAt().getWallUnixMillis());
         return mesh.control().open().values().stream()
+                .filter(alert -> !HostAlerts.isEarlierKill(alert, onsetMillis))
                 .filter(alert -> (!link.isEmpty() && mesh.reports(alert, faultyLink))
                         || likely.filter(cause -> mesh.reports(alert, cause)).isPresent()
                         || isSlowOnlyOn(alert, symptom, mesh)

@@ -707,6 +707,27 @@ class IncidentPlanTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"10, high, true", "65, high, false", "10, low, true", "65, low, false"})
+    void anOomKillStandsOnlyForTroubleThatBeganWithIt(int onsetSeconds, String confidence, boolean leads)
+            throws Exception {
+        alert("shop", "service_errors")
+                .putLabels("service", "shop")
+                .getPendingAtBuilder()
+                .setWallUnixMillis(1_000L * onsetSeconds);
+        alert("kill", "host_oom_kill").putLabels("node", "n2");
+        Cause cause = cause("n2", 1, "shop");
+        evaluate(
+                100,
+                twice(cause.with(cause.suspect().toBuilder()
+                        .setKind(Cause.HOST)
+                        .setConfidence(confidence)
+                        .setOnset(Timestamps.fromSeconds(confidence.equals("high") ? onsetSeconds : 0))
+                        .build())));
+
+        assertThat("kill".equals(links.causes().get("shop"))).isEqualTo(leads);
+    }
+
+    @ParameterizedTest
     @CsvSource({
         "host_oom_kill, 0, failing, medium, false",
         "host_memory, 0, failing, medium, false",
