@@ -76,7 +76,7 @@ public record SiteView(Topology topology, Entity symptom) {
     /** Where a guess may lead another symptom to this one. If unnamed callers used its server, their calls would fail too. */
     public Set<Entity> openToGuesses() {
         if (isOfStop()) {
-            return Set.copyOf(topology.starts(symptom));
+            return new HashSet<>(topology.starts(symptom));
         }
         List<Entity> callers =
                 topology.starts(symptom).stream().filter(this::onlyMeasures).toList();
