@@ -127,14 +127,14 @@ class SystemdIT {
         host.sh("systemctl stop polite backup; systemctl kill -s SEGV store cart; systemctl start flaky");
         List<String> expected = new ArrayList<>(List.of(
                 "job_failed: Job warm failed.*",
-                "program_down: .*8001.* exited" + AT
+                "program_down: busybox \\(store\\) on db-1 exited" + AT
                         + " \\(signal 11\\); api.service stopped with it; last line: \"opening the ledger\".*",
-                "program_down: .*8004.* exited.*",
+                "program_down: busybox \\(cart\\) on db-1 exited.*",
                 "program_crash_loop: flaky.service on db-1 keeps exiting.*bad message.*"));
         assertThat(host.awaitPages(400, expected)).isEmpty();
         host.sh("systemctl start web");
         Thread.sleep(45_000);
-        assertThat(host.sh("gossamer alerts || true")).contains("8004");
+        assertThat(host.sh("gossamer alerts || true")).contains("busybox (cart)");
 
         host.sh("echo 'no-such-directive yes' >>/etc/redis/redis.conf");
         host.control("down");
