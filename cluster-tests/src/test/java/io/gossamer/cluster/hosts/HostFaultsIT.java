@@ -50,6 +50,7 @@ class HostFaultsIT {
     void open() throws IOException {
         Needs.that(Files.isDirectory(Path.of("/usr/lib/postgresql")), "PostgreSQL");
         host = new IsolatedHost("nginx", "redis-server", "python3", "mkfs.ext4", "prometheus-node-exporter", "curl");
+        host.alertsForOomKills = true;
         // Without systemd, only Linux 6.15 and newer tell these crashes from the planned stops.
         host.useActualKernel();
         postgres = host.run("ls -d /usr/lib/postgresql/*/bin | tail -n 1");

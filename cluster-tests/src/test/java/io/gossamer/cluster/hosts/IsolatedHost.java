@@ -50,6 +50,9 @@ final class IsolatedHost implements AutoCloseable {
     private final Process holder;
     private String kernel = Kernel.USUAL;
 
+    /** The machine's other tests share its counter of OOM kills, so only a test that runs alone can set this. */
+    boolean alertsForOomKills;
+
     IsolatedHost(String... programs) throws IOException {
         Needs.that(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "root");
         for (String program : programs) {
@@ -136,7 +139,8 @@ final class IsolatedHost implements AutoCloseable {
     String startDaemon(String name, int portBase, String yaml) throws IOException {
         write(
                 "/mnt/" + name + ".yaml",
-                yaml + "\nalerting:\n  webhooks: [{name: pager, url: 'http://127.0.0.1:9099/'}]\n");
+                yaml + "\nalerting:\n  webhooks: [{name: pager, url: 'http://127.0.0.1:9099/'}]\n"
+                        + (alertsForOomKills ? "" : "  rules: {host_oom_kill: {enabled: false}}\n"));
         int logged = read("/mnt/output-65534").length();
         // Under nohup, the daemon would inherit an ignored SIGHUP.
         String pid = start(
