@@ -204,6 +204,17 @@ class CallSymptomsTest {
     }
 
     @Test
+    void failuresPageIfTheyPassToTheCallersUserBecauseThatHasASecondProgram() throws Exception {
+        raises(
+                QUERIES,
+                system -> system.pair(system.seconds <= 4 ? "worker" : SHARED_USER, "db")
+                        .fails(ERROR, "53300", "too many clients", "", 4),
+                40,
+                true,
+                ".* to db fail.*too many clients.*");
+    }
+
+    @Test
     void aHangThatBeginsWithAFewFailuresPages() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             CalledSystem system = after(seed, QUERIES)

@@ -202,7 +202,7 @@ public final class CallJudge {
 
     /** A connection that fails is gone before its program can be found. So the failures of known callers arrive as those of their host. */
     private boolean displacesOthers(PairBaseline unknown) {
-        if (!isUnknown(unknown.caller) || unknown.errorsPerSecond() < 0.01) {
+        if (!unknown.mayStandForOthers() || unknown.errorsPerSecond() < 0.01) {
             return false;
         }
         List<PairBaseline> displaced = pairs.values().stream()

@@ -473,9 +473,14 @@ final class PairBaseline {
                 .map(each -> new Failures(Math.min(late, each.getCount()), Optional.of(each), "", 0));
     }
 
+    /** The short connections of a known program lose its name if it is not found in time, or once its user has a second program. */
+    boolean mayStandForOthers() {
+        return CallJudge.isUnknown(caller) || (caller.getKind() == CallParty.Kind.HOST && !isEstablished());
+    }
+
     /** Whether it stands for unidentified callers, whose trouble has just ceased. */
     boolean isRecoveringUnknown() {
-        return CallJudge.isUnknown(caller)
+        return mayStandForOthers()
                 && sinceBadMillis > 0
                 && sinceBadMillis < CallLimits.QUIET_ADOPTION_MILLIS
                 && successes.recentPerSecond() < CallLimits.STEADY_PER_SECOND;
