@@ -102,6 +102,7 @@ public final class OutageReplay {
                     node(nodes, frame.node()).receive(frame);
                 }
             }
+            leader.finish();
             return leader.sent;
         } catch (StorageException | ConfigException failed) {
             throw new IOException("Failed to replay " + truth.application() + ": " + failed.getMessage(), failed);

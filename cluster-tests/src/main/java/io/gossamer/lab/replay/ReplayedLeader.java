@@ -131,7 +131,7 @@ final class ReplayedLeader {
         Optional<Runnable> analysis = Optional.ofNullable(analyses.poll());
         analysis.ifPresent(Runnable::run);
         evaluator.onTick(picture(), true).forEach(this::apply);
-        deliver();
+        deliver(grouping.groupWait());
         return analysis.map(done -> analyst.findings().explanation());
     }
 
@@ -147,15 +147,19 @@ final class ReplayedLeader {
         state.apply(++index, command.toByteArray());
     }
 
-    private void deliver() {
+    /** Sends what still waits in its group when the recording ends, as it does in an export that was made just after the page. */
+    void finish() {
+        deliver(Duration.ZERO);
+    }
+
+    private void deliver(Duration wait) {
         ControlView view = state.view();
         List<NotificationOutcome> outcomes = new ArrayList<>();
         for (AlertRecord alert : Stream.concat(view.open().values().stream(), view.resolved().stream())
                 .toList()) {
             for (NotificationRecord record : alert.getNotificationsList()) {
                 if (record.getState() == NotificationState.NOTIFICATION_QUEUED
-                        && clock.wallMillis() - record.getQueuedAt().getWallUnixMillis()
-                                >= grouping.groupWait().toMillis()) {
+                        && clock.wallMillis() - record.getQueuedAt().getWallUnixMillis() >= wait.toMillis()) {
                     AlertPhase phase = record.getTransition().equals("firing")
                             ? AlertPhase.PHASE_FIRING
                             : AlertPhase.PHASE_RESOLVED;
