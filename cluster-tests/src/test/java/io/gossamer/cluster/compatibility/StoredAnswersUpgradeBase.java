@@ -93,6 +93,8 @@ abstract class StoredAnswersUpgradeBase extends ReleaseUpgradeBase {
     /** Restarts may add incidents, so answers may have more lines than before. */
     private void assertReadsTheSame(DaemonProcess asked, Map<String, String> stored)
             throws ReflectiveOperationException {
+        // A node that has just started answers from its own copy, while that still catches up with the Raft log.
+        Cli.awaitOutput(asked, "config show", "first");
         for (Map.Entry<String, String> before : stored.entrySet()) {
             assertThat(rows(before.getKey(), releasedCli.ok(asked, before.getKey())))
                     .as("%s at %s", before.getKey(), asked.name())
