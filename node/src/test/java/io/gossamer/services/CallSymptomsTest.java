@@ -215,6 +215,37 @@ class CallSymptomsTest {
     }
 
     @Test
+    void failuresPageIfTheyPassToANewProgramAndThenToItsUser() throws Exception {
+        Consumer<CalledSystem> broken = system -> system.pair(
+                        system.seconds <= 8 ? "worker" : system.seconds <= 48 ? "report" : SHARED_USER, "db")
+                .fails(ERROR, "53300", "too many clients", "", 8);
+        raises(QUERIES, broken, 40, true, ".* to db fail.*too many clients.*");
+        for (int seed = 0; seed < SEEDS; seed++) {
+            assertThat(after(seed, QUERIES).run(300, broken).ripe())
+                    .as("seed %d", seed)
+                    .isNotEmpty();
+        }
+    }
+
+    @Test
+    void aRouteIsNamedOnlyIfTheOthersWork() throws Exception {
+        Consumer<CalledSystem> cart =
+                system -> system.pair(OUTSIDE, "shop").protocol("http").calls("GET /cart", 3, 20);
+        Consumer<CalledSystem> healthy =
+                cart.andThen(system -> system.pair(OUTSIDE, "shop").calls("GET /", 4, 20));
+        Consumer<CalledSystem> homeFails =
+                system -> system.pair(OUTSIDE, "shop").protocol("http").fails(ERROR, "503", "", "GET /", 4);
+
+        raises(healthy, cart.andThen(homeFails), 40, true, ".* with status 503 for GET /");
+        raises(
+                healthy,
+                homeFails.andThen(system -> system.pair(OUTSIDE, "shop").fails(ERROR, "503", "", "GET /cart", 3)),
+                40,
+                true,
+                ".* with status 503");
+    }
+
+    @Test
     void aHangThatBeginsWithAFewFailuresPages() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             CalledSystem system = after(seed, QUERIES)

@@ -26,7 +26,9 @@ record CallerNames(Discovery discovery, Pods pods, Function<Family, String> name
             if (owner.getUid() != 0 && "".equals(byOwner.get(owner))) {
                 users.put(owner, byUid.computeIfAbsent(owner.getUid(), userNames::of));
             }
-            commonName(possible.stream().filter(family -> !isFrontEnd(family)))
+            // Whoever holds this socket, the closed ones may be those of any program of its user.
+            commonName(sockets.callers(owner.getCgroup(), owner.getUid(), 0).stream()
+                            .filter(family -> !isFrontEnd(family)))
                     .ifPresent(program -> applications.put(owner, program));
         }
         Map<String, String> byAddress = new HashMap<>();

@@ -200,7 +200,10 @@ public final class CallJudge {
                 .forEach(trying -> trying.retries.endIfPaused());
     }
 
-    /** A connection that fails is gone before its program can be found. So the failures of known callers arrive as those of their host. */
+    /**
+     * A connection that fails is gone before its program can be found. So the failures of known callers arrive as those of their host,
+     * their user or a new program, and may pass from one of these to the next.
+     */
     private boolean displacesOthers(PairBaseline unknown) {
         if (!unknown.mayStandForOthers() || unknown.errorsPerSecond() < 0.01) {
             return false;
@@ -212,9 +215,9 @@ public final class CallJudge {
                         && known.isEstablished()
                         && known.successes.areLost()
                         && known.successes.lostShare() >= CallLimits.STOPPED_SHARE / 2
-                        && unknown.retries.beganNear(known.successes.dropMillis()))
+                        && (unknown.retries.beganNear(known.successes.dropMillis()) || known.hasJustBeenDisplaced()))
                 .toList();
-        displaced.forEach(known -> known.successes.markTroubled());
+        displaced.forEach(PairBaseline::markDisplaced);
         return !displaced.isEmpty();
     }
 

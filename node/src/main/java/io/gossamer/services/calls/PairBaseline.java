@@ -77,6 +77,7 @@ final class PairBaseline {
     private long sinceBadMillis = CallLimits.ADOPTION_MILLIS;
     private long sinceHangMillis = CallLimits.ADOPTION_MILLIS;
     private long sinceSuspectMillis = CallLimits.ADOPTION_MILLIS;
+    private long sinceDisplacedMillis = CallLimits.ADOPTION_MILLIS;
 
     // The present window.
     private List<CallWindow.Pair> rows = List.of();
@@ -218,6 +219,7 @@ final class PairBaseline {
         }
         idleMillis = own.isEmpty() ? idleMillis + millis : 0;
         sinceSuccessMillis = counts.getSucceeded() > 0 ? 0 : sinceSuccessMillis + millis;
+        sinceDisplacedMillis += millis;
         own.stream()
                 .max(Comparator.comparingLong(row -> trouble(row.getCounts())))
                 .filter(row -> trouble(row.getCounts()) > 0 || sinceBadMillis > CallLimits.TOGETHER_MILLIS)
@@ -339,6 +341,7 @@ final class PairBaseline {
         if (delayed.hanging() > 0 && successes.dropMillis() >= CallLimits.LONE_WAIT_MILLIS) {
             successes.markTroubled();
         }
+        failed = protocol.equals("dns") ? failed : failures.withoutArbitraryOperation(failed);
         int bad = failed.count() + delayed.stalled();
         sinceHangMillis = delayed.hanging() > 0 ? 0 : sinceHangMillis + window.getDurationMillis();
         sinceBadMillis = bad > 0 ? 0 : sinceBadMillis + window.getDurationMillis();
@@ -475,7 +478,21 @@ final class PairBaseline {
 
     /** The short connections of a known program lose its name if it is not found in time, or once its user has a second program. */
     boolean mayStandForOthers() {
-        return CallJudge.isUnknown(caller) || (caller.getKind() == CallParty.Kind.HOST && !isEstablished());
+        return CallJudge.isUnknown(caller)
+                || (!isEstablished()
+                        && (caller.getKind() == CallParty.Kind.HOST
+                                || (caller.getKind() == CallParty.Kind.PROGRAM
+                                        && retries.failure().isPresent())));
+    }
+
+    /** Notes that the failures of another pair have taken the place of its successes. */
+    void markDisplaced() {
+        sinceDisplacedMillis = 0;
+        successes.markTroubled();
+    }
+
+    boolean hasJustBeenDisplaced() {
+        return sinceDisplacedMillis <= CallLimits.TOGETHER_MILLIS / 3;
     }
 
     /** Whether it stands for unidentified callers, whose trouble has just ceased. */

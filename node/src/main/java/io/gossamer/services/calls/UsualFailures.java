@@ -229,6 +229,27 @@ final class UsualFailures {
                 lost.map(each -> each.getValue().lostShare()).orElse(0.0));
     }
 
+    /** While several operations fail alike, the commonest one of a window is chance, and naming it would clear the others. */
+    Failures withoutArbitraryOperation(Failures failed) {
+        return new Failures(
+                failed.count(),
+                failed.commonest()
+                        .map(one -> isOneOfSeveral(one)
+                                ? one.toBuilder().clearOperation().build()
+                                : one),
+                failed.operation(),
+                failed.operationLostShare());
+    }
+
+    private boolean isOneOfSeveral(CallFailures one) {
+        return operations.entrySet().stream()
+                .filter(other -> isUsual(other.getKey()) && !other.getKey().equals(one.getOperation()))
+                .anyMatch(other -> other.getValue().areDisplaced()
+                        || excess.stream()
+                                .anyMatch(each -> each.getOperation().equals(other.getKey())
+                                        && each.getCode().equals(one.getCode())));
+    }
+
     /** Whether it is of a path or a name that nobody usually gets, as a scanner's are. */
     private boolean isStray(CallFailures failures) {
         return !failures.getOperation().isEmpty()

@@ -46,4 +46,21 @@ class CallerNamesTest {
             assertThat(found.users()).containsEntry(owner, "shop");
         });
     }
+
+    @Test
+    void theHolderOfLastingSocketsIsNotTheOnlyApplicationOfItsUser(@TempDir Path directory) throws IOException {
+        FakeHost host = new FakeHost(directory);
+        host.process(600, "billing", 5000, "/");
+        host.process(601, "report", 5000, "/");
+        host.descriptors(600, 100, 1);
+        host.descriptors(601, 200, 1);
+        host.pass(20);
+        CallReport.Owner held =
+                CallReport.Owner.newBuilder().setUid(5000).setInode(200).build();
+
+        assertThat(host.callerNames(PODS).of(List.of(held))).satisfies(found -> {
+            assertThat(found.byOwner()).containsEntry(held, "report");
+            assertThat(found.applications()).containsEntry(held, "");
+        });
+    }
 }
