@@ -212,7 +212,12 @@ final class CallSymptoms {
                 counts.overLimit(),
                 counts.share(),
                 counts.certainShare(),
-                new Loss(Math.max(counts.loss().certain(), lost), counts.loss().lasting(), "", 0),
+                new Loss(
+                        Math.max(counts.loss().certain(), lost),
+                        counts.loss().lasting(),
+                        "",
+                        0,
+                        counts.loss().recedes()),
                 entry,
                 counts.process(),
                 counts.parts().stream()

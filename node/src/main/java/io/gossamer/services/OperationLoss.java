@@ -48,7 +48,8 @@ final class OperationLoss {
                                         ? 0
                                         : Surprise.atLeast(sum.share, sum.spans / ShareEvidence.REPEATED_LOOKS)),
                         named ? operation.getKey() : loss.operation(),
-                        named ? sum.share : loss.operationShare());
+                        named ? sum.share : loss.operationShare(),
+                        loss.recedes());
             }
         }
         return loss;

@@ -171,6 +171,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
             long beganMillis) {
         long periodMillis = bad.scale.steps * stepMillis;
         double share = bad.share(0, periods);
+        Loss present = loss.receding(bad.total(0, 1) > 0 && bad.share(0, 1) < share);
         double total = bad.total(0, periods);
         long leadMillis = nodes.stream()
                 .mapToLong(node -> node.requests().getLeadMillis())
@@ -197,12 +198,12 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 certainShare,
                 rule == ServiceRule.ERRORS
                         ? OperationLoss.addTo(
-                                loss,
+                                present,
                                 nodes,
                                 share,
                                 periods * periodMillis,
                                 2 * config.window().toMillis())
-                        : loss,
+                        : present,
                 jobs || nodes.stream().anyMatch(node -> node.requests().getEntry()),
                 Silence.Process.PROCESS_UNKNOWN,
                 nodes.stream()

@@ -128,7 +128,7 @@ public record Observation(
         SURGE,
         /** A host has run out of a resource. */
         SHORTAGE,
-        /** Its code or configuration changed. A changed file is pointed at as an endpoint. */
+        /** Its code or configuration changed. A changed file is pointed at as an endpoint. The value of a reload is 2. */
         CHANGED,
         /** Its log is being read. */
         LOGS,

@@ -46,4 +46,10 @@ public record CausePlan(
     public static String trouble(AlertRecordOrBuilder alert) {
         return trouble(alert.getRule(), alert.getKey());
     }
+
+    /** Whether a diagnosis says who holds the lock or the connections. */
+    public static boolean namesHolder(CauseSuspect suspect) {
+        return suspect.getEvidenceList().stream()
+                .anyMatch(each -> each.getSignal().equals(HOLDER_SIGNAL));
+    }
 }

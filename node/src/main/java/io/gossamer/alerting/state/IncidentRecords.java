@@ -98,7 +98,7 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
 
     private void record(AlertRecord.Builder alert, CauseSuspect diagnosis) {
         CauseSuspect before = alert.getCause();
-        boolean holderFound = namesHolder(diagnosis) && !namesHolder(before);
+        boolean holderFound = CausePlan.namesHolder(diagnosis) && !CausePlan.namesHolder(before);
         boolean changed = holderFound
                 || !before.getSubject().equals(diagnosis.getSubject())
                 || !before.getIdentity().equals(diagnosis.getIdentity())
@@ -138,11 +138,6 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
         if (changed || alert.getDescribedAt().equals(now)) {
             alert.setCause(diagnosis);
         }
-    }
-
-    private static boolean namesHolder(CauseSuspect suspect) {
-        return suspect.getEvidenceList().stream()
-                .anyMatch(each -> each.getSignal().equals(CausePlan.HOLDER_SIGNAL));
     }
 
     /** A notification that is still waiting in its group will carry the latest text anyway. */

@@ -333,9 +333,13 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
         return Stream.of(changes.map(FaultText::itself), starts, earlier).flatMap(clauses -> clauses);
     }
 
-    /** A leak takes time to reach a limit. For any other fault with a reason of its own, an older change is only evidence. */
+    /**
+     * A leak takes time to reach a limit. For any other fault with a reason of its own, an older change is only evidence. So is the reload
+     * of a store or a proxy, which brings no new code and acts at once.
+     */
     private boolean mayHaveActedLate(Observation change) {
-        return scene.isRecent(change)
+        boolean actsAtOnce = change.value() > 1 && fault.culprit().role() != Product.Role.APPLICATION;
+        return (actsAtOnce ? scene.isNew(change) : scene.isRecent(change))
                 && (fault.is(Mechanism.LIMIT, Mechanism.CHANGED)
                         || (fault.is(Mechanism.FAILING) && change.pointsAt().isEmpty())
                         || scene.isNamedBy(fault.culprit(), change)

@@ -21,6 +21,9 @@ import java.util.stream.Stream;
 final class Holders {
     private static final Pattern LOCK_TIMEOUT = Pattern.compile("(?i)\\block (wait )?timeout");
 
+    /** An exporter's queries wait like any other, but hold nothing. The kernel cuts a program's name to 15 characters. */
+    private static final Pattern EXPORTER = Pattern.compile("^prometheus-|\\w[-_]export(er?)?$");
+
     private Holders() {}
 
     /** @param names gives an entity's name for people */
@@ -117,8 +120,18 @@ final class Holders {
                                 + Math.round(Math.max(total, most.value())) + " connections"))
                 .or(() -> suspects.stream()
                         .filter(each ->
-                                !full && scene.all(each.entity(), Kind.STARTED).anyMatch(scene::isTrigger))
-                        .findFirst()
+                                !full && !EXPORTER.matcher(each.entity().name()).find())
+                        .filter(each -> startMillis(each.entity(), scene) > 0)
+                        .max(Comparator.comparingLong(each -> startMillis(each.entity(), scene)))
                         .map(each -> new Clause(each, names.apply(each.entity()) + " had just connected")));
+    }
+
+    /** 0 unless it started just before the trouble. */
+    private static long startMillis(Entity client, Scene scene) {
+        return scene.all(client, Kind.STARTED)
+                .filter(scene::isTrigger)
+                .mapToLong(Observation::onsetMillis)
+                .max()
+                .orElse(0);
     }
 }

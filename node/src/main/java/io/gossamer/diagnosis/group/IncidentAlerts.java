@@ -77,7 +77,8 @@ final class IncidentAlerts {
 
         Optional<AlertRecord> open = incident.lead;
         CauseSuspect explanation = suspect(incident);
-        CauseSuspect suspect = Headline.addTo(withOtherLosses(withPresentLoss(explanation, incident), incident));
+        CauseSuspect suspect = Headline.addTo(
+                withOtherLosses(withLossBeforeRepair(withPresentLoss(explanation, incident), incident), incident));
         ServiceId service = incident.cause.map(Cause::service).orElseGet(() -> SymptomAlerts.service(worst(incident)));
         String key = open.map(AlertRecord::getKey).orElseGet(this::newKey);
         // An incident that only a target shows is routed like that target's alerts.
@@ -171,6 +172,25 @@ final class IncidentAlerts {
                 .map(symptom -> Phrases.summarise(suspect.toBuilder()
                                 .setLoss(Phrases.loss(symptom))
                                 .setLossSubject(symptom.subject()))
+                        .build())
+                .orElse(suspect);
+    }
+
+    /** The last description goes into the resolution, so it must not be a mean of the outage and its repair. */
+    private CauseSuspect withLossBeforeRepair(CauseSuspect suspect, OpenIncident incident) {
+        List<AlertRecord> losers = incident.symptoms.stream()
+                .filter(alert -> alert.getSubject().equals(suspect.getLossSubject()))
+                .toList();
+        boolean recedes = !losers.isEmpty()
+                && losers.stream().flatMap(alert -> mesh.counts(alert).stream()).allMatch(symptom -> symptom.loss()
+                        .recedes());
+        return incident.lead
+                .map(AlertRecord::getCause)
+                .filter(before -> recedes
+                        && before.getLossSubject().equals(suspect.getLossSubject())
+                        && before.getSymptom().equals(suspect.getSymptom())
+                        && before.getIdentity().equals(suspect.getIdentity()))
+                .map(before -> Phrases.summarise(suspect.toBuilder().setLoss(before.getLoss()))
                         .build())
                 .orElse(suspect);
     }

@@ -1,5 +1,7 @@
 package io.gossamer.diagnosis.group;
 
+import static io.gossamer.alerting.rule.CausePlan.namesHolder;
+
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
@@ -130,11 +132,6 @@ final class Updates {
                 && before.getOperation().equals(found.getOperation());
         boolean holderGone = now.equals(Mechanism.of(before)) && namesHolder(before) && !namesHolder(found);
         return fewerReplicas || leftOver || releaseGone || holderGone;
-    }
-
-    private static boolean namesHolder(CauseSuspect suspect) {
-        return suspect.getEvidenceList().stream()
-                .anyMatch(each -> each.getSignal().equals(Cause.HOLDER_SIGNAL));
     }
 
     /** While the nodes that hold the deeper spans do not answer, the same failures seem to begin at one of their victims. */

@@ -83,6 +83,7 @@ final class LogNotices implements Source {
                     .filter(at -> !routine
                             && inquiry.nowMillis() - at < Duration.ofDays(1).toMillis())
                     .forEach(at -> facts.add(Observation.of(instance, Observation.Kind.CHANGED, at, at)
+                            .measuring(2, 0)
                             .quoting(name + " was reloaded")));
         });
     }

@@ -200,6 +200,35 @@ class ClausesTest {
     }
 
     @Test
+    void anOlderReloadOfAStoreIsOnlyEvidence() {
+        serve(APP);
+        facts.add(APP, Edge.Kind.CALLS, DB_ADDRESS, NOW);
+        facts.add(Observation.of(DB, Kind.CHANGED, ONSET - 3 * MINUTE, ONSET - 3 * MINUTE)
+                .measuring(2, 0)
+                .quoting("PostgreSQL was reloaded"));
+
+        CauseSuspect full = explain(seen(DB, Kind.LIMIT, "too many clients"));
+
+        assertThat(full.getDescription()).isEqualTo("PostgreSQL on h2 says \"too many clients\"");
+        assertThat(full.getEvidenceList())
+                .map(CauseSuspect.Evidence::getText)
+                .contains("PostgreSQL was reloaded, 3m before the trouble.");
+    }
+
+    @Test
+    void ofTheNewClientsOfASilentServerOnlyTheNewestApplicationIsNamed() {
+        serve(APP);
+        Map.of("cron", 50_000, "migrate", 4_000, "postgres_export", 1_000).forEach((program, ageMillis) -> {
+            Entity client = Entity.instance("h3", program);
+            facts.add(Observation.of(client, Kind.STARTED, ONSET - ageMillis, ONSET - ageMillis));
+            facts.add(Observation.of(client, Kind.HOLDS, ONSET, NOW).pointingAt(DB_ADDRESS));
+        });
+
+        assertThat(explain(seen(APP, Kind.WAITS, "").pointingAt(DB_ADDRESS)).getDescription())
+                .endsWith("; migrate on h3 had just connected");
+    }
+
+    @Test
     void aLocksHolderIsNamedByItsPort() {
         serve(APP);
         Observation lock = Observation.of(DB, Kind.LOCKED, ONSET - 5_000, NOW)

@@ -24,6 +24,7 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.proto.StateStamp;
+import io.gossamer.services.Loss;
 import io.gossamer.services.ServiceAlertConfig;
 import io.gossamer.services.ServiceRule;
 import io.gossamer.services.Symptom;
@@ -540,6 +541,42 @@ class IncidentPlanTest {
         incident("db").setSeverity("critical");
         evaluate(60, once(cause("db", 0, "shop")));
         assertThat(links.severities().values()).containsExactly("critical");
+    }
+
+    @Test
+    void theLossIsNotAveragedWithTheRepair() throws Exception {
+        alert("shop", "service_errors").putLabels("service", "shop").setCauseId("incident db");
+        CauseSuspect.Builder sent = incident("db")
+                .getCauseBuilder()
+                .setSymptom("errors")
+                .setLossSubject("shop")
+                .setLoss("100% of requests to shop fail");
+        for (boolean recedes : List.of(true, false)) {
+            symptoms.put(
+                    Symptom.id("service_errors", "shop"),
+                    new Symptom(
+                            ServiceRule.ERRORS,
+                            ServiceId.of("shop"),
+                            "shop",
+                            "",
+                            AlertDetails.getDefaultInstance(),
+                            0,
+                            true,
+                            true,
+                            0.86,
+                            0.8,
+                            new Loss(1, 1, "", 0, recedes),
+                            true,
+                            Silence.Process.PROCESS_UNKNOWN,
+                            List.of()));
+            evaluate(120, twice());
+
+            assertThat(plan.detections)
+                    .singleElement()
+                    .extracting(each -> each.finding().summary())
+                    .asString()
+                    .contains(recedes ? sent.getLoss() : "86% of requests to shop fail");
+        }
     }
 
     @Test
