@@ -162,6 +162,15 @@ final class BadShare {
         return first < 0 ? 0 : (first - last + 1) * scale.steps;
     }
 
+    /** Of the newest period that has requests. */
+    double newestShare() {
+        return IntStream.range(1, total.length)
+                .filter(periods -> total[periods] > 0)
+                .mapToDouble(periods -> share(0, periods))
+                .findFirst()
+                .orElse(0);
+    }
+
     double runShare() {
         return share(0, runPeriods());
     }

@@ -30,6 +30,9 @@ final class CallSymptoms {
     /** A smaller share of failures does not explain the loss of most successes. */
     private static final double LOSS_SHARE_MIN = 0.1;
 
+    /** The onset is too coarse to correct a rate by more. */
+    private static final double TROUBLED_PART_MIN = 0.65;
+
     /** A worker's health checks are not its work. Requests count as that if there is one for this many of its calls. */
     private static final double CALLS_PER_REQUEST_MAX = 100;
 
@@ -185,8 +188,9 @@ final class CallSymptoms {
                 && pair.lostShare() > Math.max(0.5, counts.share());
         String loss = ofOperation || ofPair || understated
                 ? (ofPair || !ofOperation
-                                ? percent(pair.lostShare()) + " of"
-                                : percent(worst.getLostOperationShare()) + " of " + worst.getLostOperation())
+                                ? percent(sinceOnset(pair.lostShare(), counts)) + " of"
+                                : percent(sinceOnset(worst.getLostOperationShare(), counts)) + " of "
+                                        + worst.getLostOperation())
                         + calls + " are lost"
                 : !errors && worst.getHanging() > 0
                         ? unanswered(pair, calls)
@@ -227,6 +231,12 @@ final class CallSymptoms {
                                 part.bad() == 0 ? "its" + calls + " are well" : loss,
                                 List.of()))
                         .toList());
+    }
+
+    /** Takes out the successes from before the trouble, which a recent rate still holds. */
+    private double sinceOnset(double lostShare, Symptom counts) {
+        double troubledPart = 1 - Math.exp((counts.onsetUnixMillis() - unixMillis) / CallLimits.RECENT_MILLIS);
+        return Math.min(1, lostShare / Math.max(TROUBLED_PART_MIN, troubledPart));
     }
 
     /** A call that a proxy gives up is slow too, which may be noticed first. */

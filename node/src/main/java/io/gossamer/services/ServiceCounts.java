@@ -171,7 +171,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
             long beganMillis) {
         long periodMillis = bad.scale.steps * stepMillis;
         double share = bad.share(0, periods);
-        Loss present = loss.receding(bad.total(0, 1) > 0 && bad.share(0, 1) < share);
+        Loss present = loss.receding(bad.newestShare() < share);
         double total = bad.total(0, periods);
         long leadMillis = nodes.stream()
                 .mapToLong(node -> node.requests().getLeadMillis())

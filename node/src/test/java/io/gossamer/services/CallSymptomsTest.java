@@ -228,6 +228,23 @@ class CallSymptomsTest {
     }
 
     @Test
+    void aRouteThatHasJustFailedIsNotAveragedWithItsHealthyTime() throws Exception {
+        Consumer<CalledSystem> home =
+                system -> system.pair(OUTSIDE, "shop").protocol("http").calls("GET /", 20, 20);
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(seed, home.andThen(each -> each.pair(OUTSIDE, "shop")
+                            .calls("GET /pay", 5, 20)))
+                    .run(18, home.andThen(each -> each.pair(OUTSIDE, "shop").fails(ERROR, "503", "", "GET /pay", 5)));
+            assertThat(system.monitor.symptoms())
+                    .as("seed %d", seed)
+                    .singleElement()
+                    .extracting(Symptom::summary)
+                    .asString()
+                    .matches("(9\\d|100)% of GET /pay calls .*");
+        }
+    }
+
+    @Test
     void aRouteIsNamedOnlyIfTheOthersWork() throws Exception {
         Consumer<CalledSystem> cart =
                 system -> system.pair(OUTSIDE, "shop").protocol("http").calls("GET /cart", 3, 20);

@@ -59,6 +59,9 @@ final class AlertBook {
     /** Summary and evidence of an alert are renewed at most so often: their numbers change every second. */
     static final long DESCRIBE_NANOS = Duration.ofMinutes(1).toNanos();
 
+    /** The first figures of an incident rest on few requests, and a short one would otherwise keep them until its resolution. */
+    private static final long YOUNG_DESCRIBE_NANOS = Duration.ofSeconds(15).toNanos();
+
     /** What was found out beside is news, and is told sooner. */
     static final long KNOWN_NANOS = Duration.ofSeconds(5).toNanos();
 
@@ -248,8 +251,9 @@ final class AlertBook {
         boolean news = !detection.known().isEmpty()
                 && !summary.equals(alert.getSummary())
                 && !alert.getSummary().endsWith(detection.known());
-        boolean old =
-                now.getStateNanos() - alert.getDescribedAt().getStateNanos() >= (news ? KNOWN_NANOS : DESCRIBE_NANOS);
+        boolean old = news
+                ? now.getStateNanos() - alert.getDescribedAt().getStateNanos() >= KNOWN_NANOS
+                : isDescriptionOld(alert, now);
         if (!renamed && !fires && !old && alert.hasDescribedAt()) {
             return;
         }
@@ -274,6 +278,13 @@ final class AlertBook {
                 alert.setDetails(detection.details());
             }
         }
+    }
+
+    static boolean isDescriptionOld(AlertRecord.Builder alert, StateMoment now) {
+        boolean young =
+                alert.hasCause() && now.getStateNanos() - alert.getFiringAt().getStateNanos() < DESCRIBE_NANOS;
+        return now.getStateNanos() - alert.getDescribedAt().getStateNanos()
+                >= (young ? YOUNG_DESCRIBE_NANOS : DESCRIBE_NANOS);
     }
 
     /** Empty: a pending alert goes without a trace. */

@@ -25,6 +25,9 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
     /** A flapping alert stays open while it is clear. Trouble that returns after this long is not that of its former cause. */
     private static final long RECOVERED_NANOS = Duration.ofMinutes(1).toNanos();
 
+    /** A first message waits in its group for about this long at most, by default. */
+    private static final long UNWRITTEN_NANOS = Duration.ofSeconds(10).toNanos();
+
     /** Leaves room in the alert's record, which would be refused whole if it grew too large. */
     private static final int DIAGNOSIS_BYTES_MAX = ControlLimits.SHIPPED.recordBytesMax() / 3;
 
@@ -137,7 +140,20 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
         }
         if (changed || alert.getDescribedAt().equals(now)) {
             alert.setCause(diagnosis);
+        } else if (hasStaleLoss(alert, diagnosis)) {
+            alert.setCause(diagnosis).setDescribedAt(now);
         }
+    }
+
+    /** The text of a program's or a host's alert may never change, but its messages also state what users lose. */
+    private boolean hasStaleLoss(AlertRecord.Builder alert, CauseSuspect diagnosis) {
+        boolean unwritten =
+                !wasSent(alert) && now.getStateNanos() - alert.getFiringAt().getStateNanos() < UNWRITTEN_NANOS;
+        return !alert.getRule().equals(CausePlan.RULE)
+                && !alert.hasClearSince()
+                && !diagnosis.getLoss().isEmpty()
+                && !diagnosis.getLoss().equals(alert.getCause().getLoss())
+                && (unwritten || AlertBook.isDescriptionOld(alert, now));
     }
 
     /** A notification that is still waiting in its group will carry the latest text anyway. */

@@ -64,7 +64,7 @@ final class IncidentAlerts {
             AlertRecord lead = incident.lead.orElseThrow();
             incident.cause
                     .filter(cause -> !SymptomGroups.isAftermath(cause, lead) && !Updates.blamesRepair(cause, lead))
-                    .ifPresent(cause -> diagnoses.put(CausePlan.trouble(lead), cause.suspect()));
+                    .ifPresent(cause -> diagnoses.put(CausePlan.trouble(lead), withLoss(cause.suspect(), incident)));
             String severity = severity(incident, List.of(), 0);
             if (!lead.hasClearSince() && !Severities.isAtLeast(lead.getSeverity(), severity)) {
                 severities.put(CausePlan.trouble(lead), severity);
@@ -77,8 +77,7 @@ final class IncidentAlerts {
 
         Optional<AlertRecord> open = incident.lead;
         CauseSuspect explanation = suspect(incident);
-        CauseSuspect suspect = Headline.addTo(
-                withOtherLosses(withLossBeforeRepair(withPresentLoss(explanation, incident), incident), incident));
+        CauseSuspect suspect = Headline.addTo(withOtherLosses(withLoss(explanation, incident), incident));
         ServiceId service = incident.cause.map(Cause::service).orElseGet(() -> SymptomAlerts.service(worst(incident)));
         String key = open.map(AlertRecord::getKey).orElseGet(this::newKey);
         // An incident that only a target shows is routed like that target's alerts.
@@ -140,6 +139,10 @@ final class IncidentAlerts {
                 .orElse(0.0);
     }
 
+    private CauseSuspect withLoss(CauseSuspect suspect, OpenIncident incident) {
+        return withLossBeforeRepair(withPresentLoss(suspect, incident), incident);
+    }
+
     /** An analysis gives the loss since the onset, and its explanation outlives it. The counts say how it is now. */
     private CauseSuspect withPresentLoss(CauseSuspect suspect, OpenIncident incident) {
         boolean outdated = suspect.getKind().equals(Cause.UNKNOWN)
@@ -181,16 +184,21 @@ final class IncidentAlerts {
         List<AlertRecord> losers = incident.symptoms.stream()
                 .filter(alert -> alert.getSubject().equals(suspect.getLossSubject()))
                 .toList();
-        boolean recedes = !losers.isEmpty()
-                && losers.stream().flatMap(alert -> mesh.counts(alert).stream()).allMatch(symptom -> symptom.loss()
-                        .recedes());
+        List<Symptom> counts =
+                losers.stream().flatMap(alert -> mesh.counts(alert).stream()).toList();
+        boolean recedes = counts.isEmpty()
+                ? !losers.isEmpty()
+                : counts.stream().anyMatch(symptom -> symptom.loss().recedes());
         return incident.lead
                 .map(AlertRecord::getCause)
                 .filter(before -> recedes
-                        && before.getLossSubject().equals(suspect.getLossSubject())
+                        && !before.getLoss().isEmpty()
+                        && (before.getLossSubject().equals(suspect.getLossSubject())
+                                || incident.lead.filter(Updates::isUnsent).isEmpty())
                         && before.getSymptom().equals(suspect.getSymptom())
                         && before.getIdentity().equals(suspect.getIdentity()))
-                .map(before -> Phrases.summarise(suspect.toBuilder().setLoss(before.getLoss()))
+                .map(before -> Phrases.summarise(
+                                suspect.toBuilder().setLoss(before.getLoss()).setLossSubject(before.getLossSubject()))
                         .build())
                 .orElse(suspect);
     }

@@ -106,7 +106,7 @@ final class Updates {
                 && Mechanism.of(found).filter(now -> !now.isHard()).isPresent();
     }
 
-    private static boolean isUnsent(AlertRecord lead) {
+    static boolean isUnsent(AlertRecord lead) {
         return lead.getNotificationsList().stream()
                 .allMatch(message -> message.getReceiver().equals("log") || !message.hasDoneAt());
     }

@@ -18,6 +18,9 @@ public final class CallLimits {
     /** Windows are learned this late, so that the beginning of trouble is not. */
     static final long LAG_MILLIS = 20_000;
 
+    /** Recent rates fade within this time. */
+    public static final double RECENT_MILLIS = 10_000;
+
     /** What is usual follows the last ten minutes. */
     static final double MEMORY_MILLIS = Duration.ofMinutes(10).toMillis();
 

@@ -3,7 +3,7 @@ package io.gossamer.services.calls;
 /** The rate of one pair's or one operation's successes, and whether it has dropped beyond chance and beyond its habit. */
 final class Successes {
     /** The recent counts fade within this time. */
-    static final double RECENT_MILLIS = 10_000;
+    static final double RECENT_MILLIS = CallLimits.RECENT_MILLIS;
 
     private static final double LOST_SHARE_MIN = 0.25;
 

@@ -354,6 +354,28 @@ class PagingTest {
     }
 
     @Test
+    void aProgramsAlertFollowsTheLossAlthoughItsOwnTextStays() {
+        AlertRecord.Builder down =
+                AlertRecord.newBuilder().setRule("program_down").setKey("api");
+        down.getCauseBuilder().setLoss("67%");
+        down.addNotificationsBuilder().setState(NotificationState.NOTIFICATION_SENT);
+        CauseSuspect present = CauseSuspect.newBuilder().setLoss("100%").build();
+        CausePlan plan =
+                new CausePlan(Duration.ZERO, Map.of(), Map.of(), Map.of(CausePlan.trouble(down), present), Map.of());
+        List<String> losses = new ArrayList<>();
+
+        for (long age : List.of(8L, 16L)) {
+            StateMoment now =
+                    StateMoment.newBuilder().setStateNanos(age * SECOND).build();
+            new IncidentRecords(plan, state.view(), now).diagnose(down);
+            losses.add(down.getCause().getLoss());
+        }
+
+        assertThat(losses).containsExactly("67%", "100%");
+        assertThat(down.hasGrownAt()).as("an update").isFalse();
+    }
+
+    @Test
     void aRuleStaysWithItsResolvedIncidentForAsLongAsItLooksBack() {
         AlertRecord.Builder incident = AlertRecord.newBuilder()
                 .setId("c")
