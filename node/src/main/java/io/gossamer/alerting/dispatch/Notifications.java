@@ -91,6 +91,12 @@ final class Notifications {
         if (!cause.getHeadline().isEmpty()) {
             return summary.replaceFirst("\\.$", "") + "; cause: " + cause.getDescription();
         }
+        // A host's alert does not say what has become of the program.
+        if (alert.getRule().startsWith("host_")
+                && cause.getMechanism().equals("stopped")
+                && !alert.containsLabels("program")) {
+            summary = summary.replaceFirst("\\.$", "") + "; " + cause.getDescription();
+        }
         String named = cause.getAffectedServicesList().stream()
                 .limit(SERVICES_NAMED_MAX)
                 .map(service -> Escape.truncate(service, 64))

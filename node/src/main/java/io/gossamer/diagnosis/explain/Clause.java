@@ -6,6 +6,7 @@ import io.gossamer.diagnosis.explain.rules.Scene;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Product;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -15,7 +16,18 @@ record Clause(Observation fact, String text) {
     boolean fits(Fault fault, Scene scene) {
         return fact.equals(fault.proof())
                 || fault.trail().contains(fact)
-                || (isAbout(fault, scene) && isOfOutage(scene) && !isUnrelatedChange(fact, fault, scene));
+                || (isAbout(fault, scene)
+                        && isOfOutage(scene)
+                        && !isUnrelatedChange(fact, fault, scene)
+                        && !isOldReload(fault, scene));
+    }
+
+    /** The reload of a store or a proxy brings no new code, and acts at once. */
+    private boolean isOldReload(Fault fault, Scene scene) {
+        return fact.is(Kind.CHANGED)
+                && fact.value() > 1
+                && fault.culprit().role() != Product.Role.APPLICATION
+                && !scene.isNew(fact);
     }
 
     /** A host has many files, and one that changed a while ago says nothing about its shortage. */

@@ -333,13 +333,9 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
         return Stream.of(changes.map(FaultText::itself), starts, earlier).flatMap(clauses -> clauses);
     }
 
-    /**
-     * A leak takes time to reach a limit. For any other fault with a reason of its own, an older change is only evidence. So is the reload
-     * of a store or a proxy, which brings no new code and acts at once.
-     */
+    /** A leak takes time to reach a limit. For any other fault with a reason of its own, an older change is only evidence. */
     private boolean mayHaveActedLate(Observation change) {
-        boolean actsAtOnce = change.value() > 1 && fault.culprit().role() != Product.Role.APPLICATION;
-        return (actsAtOnce ? scene.isNew(change) : scene.isRecent(change))
+        return scene.isRecent(change)
                 && (fault.is(Mechanism.LIMIT, Mechanism.CHANGED)
                         || (fault.is(Mechanism.FAILING) && change.pointsAt().isEmpty())
                         || scene.isNamedBy(fault.culprit(), change)
@@ -432,9 +428,10 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             return other + " " + seen.quotation();
         }
         if (seen.is(Kind.REFUSED, Kind.UNRESOLVED) && !seen.isMessage()) {
+            // Nobody owns a refused connect, so its count may include those of other programs.
             return name
                     + (seen.is(Kind.REFUSED)
-                            ? " had " + connections(seen) + " to " + other + " refused"
+                            ? " had connections to " + other + " refused"
                             : " cannot resolve " + other);
         }
         return switch (seen.kind()) {

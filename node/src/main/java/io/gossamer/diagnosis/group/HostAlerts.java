@@ -29,6 +29,9 @@ final class HostAlerts {
     /** A shortage that set the trouble off shows in the host's next sample. */
     private static final long SAMPLE_LAG_MILLIS_MAX = Duration.ofSeconds(30).toMillis();
 
+    /** A kill is seen after it has happened, but its first failed request may be a little later still. */
+    private static final long KILL_LEAD_MILLIS_MAX = Duration.ofSeconds(10).toMillis();
+
     private HostAlerts() {}
 
     /**
@@ -119,7 +122,7 @@ final class HostAlerts {
     static boolean isEarlierKill(AlertRecord alert, long onsetMillis) {
         long killMillis = Math.max(
                 alert.getPendingAt().getWallUnixMillis(), alert.getDescribedAt().getWallUnixMillis());
-        return alert.getRule().equals("host_oom_kill") && onsetMillis - killMillis > SAMPLE_LAG_MILLIS_MAX;
+        return alert.getRule().equals("host_oom_kill") && onsetMillis - killMillis > KILL_LEAD_MILLIS_MAX;
     }
 
     /** Whether a file system is known to hold the files of other programs than the guilty one. */

@@ -45,6 +45,7 @@ final class Victims {
         boolean unexplained = ofCalls
                 && incident.cause
                         .filter(cause -> cause.share(SymptomAlerts.id(symptom)) < CauseThresholds.SHARE_MIN)
+                        .filter(cause -> site || !isOnPath(symptom, cause))
                         .isPresent();
         boolean named = symptom.getRule().equals(Rules.TARGET_DOWN) || ofCalls
                 ? unexplained
@@ -70,6 +71,14 @@ final class Victims {
                         onset,
                         site || SymptomAlerts.isSign(symptom)))
                 : Optional.empty();
+    }
+
+    /** The calls between a site and the culprit fire late, before any analysis has covered them, and only repeat the site's loss. */
+    private static boolean isOnPath(AlertRecord symptom, Cause cause) {
+        return Stream.concat(
+                        cause.locus().path().stream(), Stream.of(cause.locus().entity()))
+                .anyMatch(entity ->
+                        entity.name().equals(SymptomAlerts.service(symptom).name()));
     }
 
     /** A target notices only most requests failing, so it may fire long after the alert about its site. */

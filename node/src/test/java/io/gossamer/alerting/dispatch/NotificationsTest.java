@@ -29,6 +29,20 @@ class NotificationsTest {
     }
 
     @Test
+    void aHostsAlertSaysWhichProgramHasStopped() {
+        AlertRecord.Builder kill =
+                AlertRecord.newBuilder().setRule("host_oom_kill").setSummary("The kernel killed a process");
+        kill.getCauseBuilder()
+                .setMechanism("stopped")
+                .setDescription("nginx on h1 has stopped")
+                .setLoss("all calls fail");
+
+        assertThat(Notifications.of(kill.build(), NotificationRecord.getDefaultInstance(), "shop", "n1")
+                        .getSummary())
+                .isEqualTo("The kernel killed a process; nginx on h1 has stopped; all calls fail");
+    }
+
+    @Test
     void anIncidentCarriesItsExplanationAndIsNotRepeated() {
         AlertNotification incident = sent("root_cause", "db fails.");
         assertThat(incident.getSummary()).isEqualTo("db fails.");

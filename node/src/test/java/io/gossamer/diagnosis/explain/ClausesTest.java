@@ -200,7 +200,7 @@ class ClausesTest {
     }
 
     @Test
-    void anOlderReloadOfAStoreIsOnlyEvidence() {
+    void anOlderReloadOfAStoreIsNoEvidence() {
         serve(APP);
         facts.add(APP, Edge.Kind.CALLS, DB_ADDRESS, NOW);
         facts.add(Observation.of(DB, Kind.CHANGED, ONSET - 3 * MINUTE, ONSET - 3 * MINUTE)
@@ -212,7 +212,7 @@ class ClausesTest {
         assertThat(full.getDescription()).isEqualTo("PostgreSQL on h2 says \"too many clients\"");
         assertThat(full.getEvidenceList())
                 .map(CauseSuspect.Evidence::getText)
-                .contains("PostgreSQL was reloaded, 3m before the trouble.");
+                .noneMatch(text -> text.contains("reloaded"));
     }
 
     @Test

@@ -744,7 +744,7 @@ class IncidentPlanTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, high, true", "65, high, false", "10, low, true", "65, low, false"})
+    @CsvSource({"10, high, true", "25, high, false", "65, high, false", "10, low, true", "65, low, false"})
     void anOomKillStandsOnlyForTroubleThatBeganWithIt(int onsetSeconds, String confidence, boolean leads)
             throws Exception {
         alert("shop", "service_errors")
@@ -789,6 +789,29 @@ class IncidentPlanTest {
                         .build())));
         assertThat(opened).hasSize(fits ? 0 : 1);
         assertThat(links.causes()).isEqualTo(fits ? Map.of("shop", "shortage") : Map.of());
+    }
+
+    @Test
+    void theFullQueueOfAFrozenServerIsNoBlockedPath() throws Exception {
+        alert("stuck", "program_stuck")
+                .putLabels("node", "n2")
+                .getCauseBuilder()
+                .setSubject("Redis on n2")
+                .setIdentity("Redis on n2")
+                .setMechanism("frozen");
+        alert("shop", "service_errors").putLabels("service", "shop").setCauseId("stuck");
+        Cause cause = cause("the path to port 6379 of Redis on n2", 1, "shop");
+
+        List<String> opened = evaluate(
+                150,
+                twice(cause.with(cause.suspect().toBuilder()
+                        .setKind(Cause.NETWORK)
+                        .setMechanism("blocked")
+                        .setOnset(Timestamps.fromSeconds(120))
+                        .build())));
+
+        assertThat(opened).isEmpty();
+        assertThat(links.plan().diagnoses()).isEmpty();
     }
 
     @Test
@@ -906,6 +929,14 @@ class IncidentPlanTest {
         evaluate(60, twice(cause("db", 0, "db")));
 
         assertThat(links.plan().victims()).containsOnlyKeys("service_latency cache");
+
+        Cause db = cause("db", 0, "db");
+        Locus behindCache =
+                new Locus(Entity.instance("n2", "db"), Locus.Nature.EXPLAINED, List.of(Entity.instance("n2", "cache")));
+        evaluate(
+                60,
+                twice(new Cause(db.suspect(), db.service(), db.shares(), true, true, 0, Set.of(), true, behindCache)));
+        assertThat(links.plan().victims()).as("calls on the way to the cause").isEmpty();
     }
 
     @Test
