@@ -64,15 +64,18 @@ final class ServiceCounts implements ShareEvidence.Counts {
             ShareEvidence shown = all.level.compareTo(ShareEvidence.Level.LIKELY) >= 0 ? all : best;
             double certainShare =
                     likely ? shown.certainShare() : Surprise.atLeast(share, all.steps.spans(all.steps.periods()));
+            BadShare bad = likely ? shown.run : all.steps;
+            int periods = likely ? shown.recentPeriods() : all.steps.periods();
+            Loss loss = errors
+                    ? Loss.ofService(certainShare, shown.lastingShare())
+                    : Loss.ofService(severe.certainShare(), severe.lastingShare());
             return new Assessment.Troubled(symptom(
                     rule,
                     subject.get(),
-                    likely ? shown.run : all.steps,
-                    likely ? shown.recentPeriods() : all.steps.periods(),
+                    bad,
+                    periods,
                     certainShare,
-                    errors
-                            ? Loss.ofService(certainShare, shown.lastingShare())
-                            : Loss.ofService(severe.certainShare(), severe.lastingShare()),
+                    loss.receding(all.steps.newestShare() < bad.share(0, periods)),
                     ripe,
                     overLimit,
                     unixMillis - stepMillis * (likely ? shown.ageSteps() : all.steps.runPeriods())));
@@ -171,7 +174,6 @@ final class ServiceCounts implements ShareEvidence.Counts {
             long beganMillis) {
         long periodMillis = bad.scale.steps * stepMillis;
         double share = bad.share(0, periods);
-        Loss present = loss.receding(bad.newestShare() < share);
         double total = bad.total(0, periods);
         long leadMillis = nodes.stream()
                 .mapToLong(node -> node.requests().getLeadMillis())
@@ -198,12 +200,12 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 certainShare,
                 rule == ServiceRule.ERRORS
                         ? OperationLoss.addTo(
-                                present,
+                                loss,
                                 nodes,
                                 share,
                                 periods * periodMillis,
                                 2 * config.window().toMillis())
-                        : present,
+                        : loss,
                 jobs || nodes.stream().anyMatch(node -> node.requests().getEntry()),
                 Silence.Process.PROCESS_UNKNOWN,
                 nodes.stream()

@@ -447,6 +447,18 @@ class SiteFaultsTest {
     }
 
     @Test
+    void aQueueThatWasFullUntilJustNowIsNoBlockedPath() throws Exception {
+        String unanswered = HEALTHY + "flows { callers: 'nginx' address: '127.0.0.1' port: 8000 unanswered: 20 }";
+        String full = unanswered.replace("port: 8000 } }", "port: 8000 backlog: 5 queued: 6 } }");
+
+        assertThat(explain(() -> now < ONSET + 16_000 ? full : unanswered, ""))
+                .map(CauseSuspect::getDescription)
+                .singleElement()
+                .asString()
+                .startsWith("cart on n1 ");
+    }
+
+    @Test
     void aSilentServerNamesWhoHoldsItsConnections() throws Exception {
         assertThat(explain(
                         CART_HANGS.replace("port: 8000 } }", "port: 8000 open: 60 } }")

@@ -16,27 +16,18 @@ record Clause(Observation fact, String text) {
     boolean fits(Fault fault, Scene scene) {
         return fact.equals(fault.proof())
                 || fault.trail().contains(fact)
-                || (isAbout(fault, scene)
-                        && isOfOutage(scene)
-                        && !isUnrelatedChange(fact, fault, scene)
-                        && !isOldReload(fault, scene));
+                || (isAbout(fault, scene) && isOfOutage(scene) && !isUnrelatedChange(fact, fault, scene));
     }
 
-    /** The reload of a store or a proxy brings no new code, and acts at once. */
-    private boolean isOldReload(Fault fault, Scene scene) {
-        return fact.is(Kind.CHANGED)
-                && fact.value() > 1
-                && fault.culprit().role() != Product.Role.APPLICATION
-                && !scene.isNew(fact);
-    }
-
-    /** A host has many files, and one that changed a while ago says nothing about its shortage. */
+    /**
+     * A host has many files, and one that changed a while ago says nothing about its shortage. The reload of a store or a proxy brings no
+     * new code, and acts at once.
+     */
     static boolean isUnrelatedChange(Observation fact, Fault fault, Scene scene) {
-        return fact.is(Kind.CHANGED)
-                && fact.entity().is(Entity.Kind.HOST)
-                && fault.culprit().is(Entity.Kind.HOST)
-                && fault.is(Mechanism.LIMIT)
-                && !scene.isShortlyBefore(fact);
+        boolean ofHost =
+                fact.entity().is(Entity.Kind.HOST) && fault.culprit().is(Entity.Kind.HOST) && fault.is(Mechanism.LIMIT);
+        boolean actsAtOnce = fact.value() > 1 && fact.entity().role() != Product.Role.APPLICATION;
+        return fact.is(Kind.CHANGED) && (actsAtOnce ? !scene.isNew(fact) : ofHost && !scene.isShortlyBefore(fact));
     }
 
     private boolean isAbout(Fault fault, Scene scene) {

@@ -176,7 +176,8 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                                 ? ", as behind a lock or a slow query"
                                 : "");
             case SATURATED ->
-                subject + " is saturated"
+                subject
+                        + (proof.is(Kind.TIMEOUT) ? " times out" : " is saturated")
                         + scene.all(fault.culprit(), Kind.SATURATED)
                                 .findFirst()
                                 .or(this::words)
@@ -284,13 +285,20 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
     /** The culprit's latest complaint. Of several that come together, one about a limit says most. */
     private Optional<Observation> words() {
         List<Observation> said = messagesOf(fault.culprit())
-                .filter(each -> !each.is(Kind.WARNING, Kind.DOUBTFUL))
+                .filter(each -> !each.is(Kind.WARNING, Kind.DOUBTFUL) && !isOfLaterStart(each))
                 .toList();
         long lastMillis = said.stream().mapToLong(Observation::lastMillis).max().orElse(0);
         return said.stream()
                 .filter(each -> lastMillis - each.lastMillis() <= CauseThresholds.QUIET_MILLIS)
                 .max(Comparator.comparing((Observation each) -> each.is(Kind.LIMIT))
                         .thenComparingLong(Observation::lastMillis));
+    }
+
+    /** A program that first says something long after its stop is being repaired, unless it does so at start after start. */
+    private boolean isOfLaterStart(Observation said) {
+        return fault.is(Mechanism.STOPPED)
+                && said.onsetMillis() - fault.proof().onsetMillis() > 3 * CauseThresholds.QUIET_MILLIS
+                && said.lastMillis() - said.onsetMillis() < CauseThresholds.QUIET_MILLIS;
     }
 
     /** The commonest new message of the culprit or its callers, at any level. */

@@ -292,15 +292,7 @@ final class SymptomGroups {
     static boolean isAftermath(Cause cause, AlertRecord lead) {
         StateMoment end = lead.hasClearSince() ? lead.getClearSince() : lead.getResolvedAt();
         return !cause.suspect().getMechanism().isEmpty()
-                && (Timestamps.toMillis(cause.suspect().getOnset()) < end.getWallUnixMillis()
-                        || (end.getWallUnixMillis() == 0 && isQueueOfFrozen(cause, lead.getCause())));
-    }
-
-    /** The accept queue of a frozen server fills up, and it then drops connects as a firewall would. That still shows once it runs again. */
-    private static boolean isQueueOfFrozen(Cause cause, CauseSuspect earlier) {
-        return earlier.getMechanism().equals(Mechanism.FROZEN.label())
-                && cause.suspect().getMechanism().equals(Mechanism.BLOCKED.label())
-                && cause.suspect().getSubject().endsWith(" of " + earlier.getSubject());
+                && Timestamps.toMillis(cause.suspect().getOnset()) < end.getWallUnixMillis();
     }
 
     /** The open alerts about the cause's host, program or link, oldest first. */

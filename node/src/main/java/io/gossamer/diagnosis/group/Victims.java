@@ -47,6 +47,9 @@ final class Victims {
                         .filter(cause -> cause.share(SymptomAlerts.id(symptom)) < CauseThresholds.SHARE_MIN)
                         .filter(cause -> site || !isOnPath(symptom, cause))
                         .isPresent();
+        if (ofCalls && recoversWithItsSite(counts, incident, mesh)) {
+            return Optional.empty();
+        }
         boolean named = symptom.getRule().equals(Rules.TARGET_DOWN) || ofCalls
                 ? unexplained
                         || (site || !ofCalls)
@@ -71,6 +74,14 @@ final class Victims {
                         onset,
                         site || SymptomAlerts.isSign(symptom)))
                 : Optional.empty();
+    }
+
+    /** A site's alert clears a few seconds before those of the calls behind it, which are then no further victim. */
+    private static boolean recoversWithItsSite(Optional<Symptom> calls, OpenIncident incident, Mesh mesh) {
+        return calls.stream().allMatch(counts -> counts.loss().recedes())
+                && incident.lead.stream()
+                        .flatMap(lead -> mesh.linkedWith(lead).stream())
+                        .anyMatch(other -> mesh.isSite(other) && !isOfCalls(other) && other.hasClearSince());
     }
 
     /** The calls between a site and the culprit fire late, before any analysis has covered them, and only repeat the site's loss. */

@@ -63,6 +63,9 @@ public final class SocketSource implements Source {
     /** Something that every sample measures, and that is 0 where a sample lacks it. */
     private record Gauge(Entity entity, Observation.Kind kind, Optional<Entity> other) {}
 
+    /** The trouble that a repair has ended stays in the facts for less than this. */
+    private static final long FULL_QUEUE_MILLIS = 150_000;
+
     private final String node;
     private final Deque<SocketSample> history = new ArrayDeque<>();
     private final Deque<SocketSample> recent = new ArrayDeque<>();
@@ -339,8 +342,7 @@ public final class SocketSource implements Source {
                             entity, Observation.Kind.STARTED, instance.getStartedMillis(), instance.getStartedMillis())
                     .measuring(ranBefore ? 2 : 1, 0));
         }
-        if (instance.getListenersList().stream()
-                .anyMatch(listener -> listener.getBacklog() > 0 && listener.getQueued() >= listener.getBacklog())) {
+        if (hadFullQueue(instance.getName(), inquiry)) {
             facts.add(now.apply(Observation.Kind.QUEUE_FULL));
         }
         int open = instance.getListenersList().stream()
@@ -358,6 +360,19 @@ public final class SocketSource implements Source {
                                     ? connected
                                     : connected.pointingAt(Entity.endpoint(node, listener.getMainClient(), 0)));
                 });
+    }
+
+    /** The connects that a full queue has dropped still show after the repair, and would then look like those on a blocked path. */
+    private boolean hadFullQueue(String name, Inquiry inquiry) {
+        long sinceMillis = Math.max(inquiry.onsetMillis(), inquiry.nowMillis() - FULL_QUEUE_MILLIS);
+        return Stream.concat(
+                        Stream.of(recent.getLast()),
+                        Stream.concat(history.stream(), recent.stream())
+                                .filter(sample -> sample.getAtMillis() >= sinceMillis))
+                .flatMap(sample -> sample.getInstancesList().stream())
+                .filter(instance -> instance.getName().equals(name))
+                .flatMap(instance -> instance.getListenersList().stream())
+                .anyMatch(listener -> listener.getBacklog() > 0 && listener.getQueued() >= listener.getBacklog());
     }
 
     /** Long polls and pools always look as if they waited, so only a rise above the usual counts. */

@@ -213,6 +213,28 @@ class ClausesTest {
         assertThat(full.getEvidenceList())
                 .map(CauseSuspect.Evidence::getText)
                 .noneMatch(text -> text.contains("reloaded"));
+        assertThat(full.getChangesList()).isEmpty();
+    }
+
+    @Test
+    void whatAServerSaysAtItsRepairIsNotWhatItSaidBeforeItsStop() {
+        serve(APP);
+        facts.add(APP, Edge.Kind.CALLS, DB_ADDRESS, NOW);
+        facts.add(Observation.of(DB, Kind.STOPPED, ONSET - 2_000, NOW));
+        facts.add(Observation.of(DB, Kind.ERROR, ONSET - 1_000, ONSET).quoting("terminating connection"));
+        facts.add(Observation.of(DB, Kind.ERROR, NOW, NOW).quoting("the database system is starting up"));
+
+        assertThat(explain(seen(APP, Kind.REFUSED, "").pointingAt(DB_ADDRESS)).getDescription())
+                .isEqualTo("PostgreSQL on h2 has stopped after saying \"terminating connection\"");
+    }
+
+    @Test
+    void aServersOwnTimeoutIsNoSaturation() {
+        serve(APP);
+        facts.add(seen(APP, Kind.WAITS, "").pointingAt(DB_ADDRESS));
+
+        assertThat(explain(seen(DB, Kind.TIMEOUT, "statement timeout")).getDescription())
+                .isEqualTo("PostgreSQL on h2 times out and says \"statement timeout\"");
     }
 
     @Test

@@ -792,29 +792,6 @@ class IncidentPlanTest {
     }
 
     @Test
-    void theFullQueueOfAFrozenServerIsNoBlockedPath() throws Exception {
-        alert("stuck", "program_stuck")
-                .putLabels("node", "n2")
-                .getCauseBuilder()
-                .setSubject("Redis on n2")
-                .setIdentity("Redis on n2")
-                .setMechanism("frozen");
-        alert("shop", "service_errors").putLabels("service", "shop").setCauseId("stuck");
-        Cause cause = cause("the path to port 6379 of Redis on n2", 1, "shop");
-
-        List<String> opened = evaluate(
-                150,
-                twice(cause.with(cause.suspect().toBuilder()
-                        .setKind(Cause.NETWORK)
-                        .setMechanism("blocked")
-                        .setOnset(Timestamps.fromSeconds(120))
-                        .build())));
-
-        assertThat(opened).isEmpty();
-        assertThat(links.plan().diagnoses()).isEmpty();
-    }
-
-    @Test
     void anUnclearIncidentThatWasAboutToResolveTakesItsExplanation() throws Exception {
         AlertRecord.Builder unclear = incident("shop");
         unclear.getCauseBuilder().setKind(Cause.UNKNOWN).setIdentity("");
