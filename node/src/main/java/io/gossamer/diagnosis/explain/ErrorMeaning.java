@@ -93,7 +93,9 @@ public enum ErrorMeaning {
                         .results()
                         .reduce((earlier, later) -> later)
                         .filter(named -> message.length() > lengthMax && named.end() < message.length()))
-                .map(words -> Quotation.keeping(message, words.start(), words.end(), lengthMax))
+                // Of words that lie far apart, the last ones decide.
+                .map(words -> Quotation.keeping(
+                        message, Math.max(words.start(), words.end() - lengthMax / 2), words.end(), lengthMax))
                 .orElseGet(() -> Quotation.shorten(message, lengthMax));
     }
 

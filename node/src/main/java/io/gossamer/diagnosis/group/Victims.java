@@ -125,7 +125,7 @@ final class Victims {
                 .flatMap(mesh::counts);
     }
 
-    /** A program that floods its log, unless the explanation of the outage leads through it. */
+    /** A program that floods its log, unless the explanation of the outage leads through it or states its loss. */
     static Optional<Victim> ofFlood(AlertRecord flood, AlertRecord lead) {
         String program = SymptomAlerts.service(flood).name();
         CauseSuspect cause = lead.getCause();
@@ -137,7 +137,8 @@ final class Victims {
         // those.
         boolean named = lead.getLateFailuresList().stream()
                 .anyMatch(entry -> entry.getVictim().equals(program));
-        return mentioned || lead.hasClearSince()
+        boolean loses = cause.getLoss().contains(" from " + program + " to ");
+        return mentioned || loses || lead.hasClearSince()
                 ? Optional.empty()
                 : Optional.of(new Victim(
                         named ? program : "log of " + program,

@@ -35,4 +35,20 @@ class VictimsTest {
         lead.addLateFailuresBuilder().setVictim("ledger");
         assertThat(Victims.ofFlood(flood, lead.build()).orElseThrow().name()).isEqualTo("ledger");
     }
+
+    @Test
+    void aFloodIsQuotedWithItsReasonUnlessItsProgramsLossIsKnown() {
+        AlertRecord flood = AlertRecord.newBuilder()
+                .setRule("error_flood")
+                .putLabels("program", "mailer")
+                .putLabels("service", "mailer")
+                .setSummary("mailer on bank-1 keeps logging \"ERROR SQLSTATE[08006] [7] connection to server at"
+                        + " '127.0.0.1', port 5432 failed: Connection refused Is the server running on that host\"")
+                .build();
+        AlertRecord.Builder lead = AlertRecord.newBuilder();
+        assertThat(Victims.ofFlood(flood, lead.build()).orElseThrow().text()).contains("Connection refused");
+
+        lead.getCauseBuilder().setLoss("100% of calls from mailer to PostgreSQL fail");
+        assertThat(Victims.ofFlood(flood, lead.build())).isEmpty();
+    }
 }
