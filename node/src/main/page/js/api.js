@@ -22,10 +22,26 @@ export class Refused extends Error {
   }
 }
 
-/** @param {string} address @param {RequestInit} options @param {number} seconds @returns {Promise<any>} */
-async function call(address, options, seconds) {
+/** A browser has six connections to one host, and a page that it keeps for the Back button would hold those of its slow reads. */
+let visit = new AbortController();
+addEventListener("pagehide", () => visit.abort());
+addEventListener("pageshow", () => {
+  if (visit.signal.aborted) visit = new AbortController();
+});
+
+/**
+ * @param {string} address @param {RequestInit} options @param {number} seconds
+ * @param {AbortSignal[]} [ends] each of these also ends the request
+ * @returns {Promise<any>}
+ */
+async function call(address, options, seconds, ends = []) {
   const stop = new AbortController();
-  const timer = setTimeout(() => stop.abort(), seconds * 1000);
+  const abort = () => stop.abort();
+  const timer = setTimeout(abort, seconds * 1000);
+  for (const end of ends) {
+    if (end.aborted) abort();
+    end.addEventListener("abort", abort);
+  }
   try {
     const reply = await fetch(address, { ...options, headers: { ...headers, ...options.headers }, signal: stop.signal, cache: "no-store" });
     if (reply.status === 401) unauthorized.value = true;
@@ -47,20 +63,27 @@ async function call(address, options, seconds) {
     throw new Refused(stop.signal.aborted ? `no response within ${seconds} s` : "this node is not responding", "", 0);
   } finally {
     clearTimeout(timer);
+    for (const end of ends) end.removeEventListener("abort", abort);
   }
 }
 
-/** A busy node refuses requests for moments at a time, so a read is repeated. @param {string} address @param {number} seconds */
-async function read(address, seconds) {
-  for (const millis of BUSY_RETRY_MILLIS) {
+/**
+ * A read is repeated while a busy node refuses it, and when the user returns to a page that was left before the reply.
+ * @param {string} address @param {number} seconds @param {AbortSignal[]} [ends]
+ */
+async function read(address, seconds, ends = []) {
+  const pauses = [...BUSY_RETRY_MILLIS];
+  for (;;) {
+    const left = visit.signal;
     try {
-      return await call(address, {}, seconds);
+      return await call(address, {}, seconds, [left, ...ends]);
     } catch (failure) {
-      if (!(failure instanceof Refused && failure.status === 503 && failure.message.includes("too many requests in progress"))) throw failure;
+      const busy = failure instanceof Refused && failure.status === 503 && failure.message.includes("too many requests in progress");
+      if (busy && pauses.length) await new Promise((resolve) => setTimeout(resolve, pauses.shift()));
+      else if (!left.aborted) throw failure;
     }
-    await new Promise((resolve) => setTimeout(resolve, millis));
+    if (visit.signal.aborted) await new Promise((resolve) => addEventListener("pageshow", resolve, { once: true }));
   }
-  return call(address, {}, seconds);
 }
 
 /**
@@ -90,6 +113,7 @@ export function post(path, body, seconds = 10) {
 
 /**
  * Reads a route for a component, and again when the parameters change. A failed refresh keeps the last data.
+ * A read that is no longer wanted is ended, which frees its connection.
  * @param {string | null} path null sends no request
  * @param {Record<string, unknown>} [parameters]
  * @param {{refreshSeconds?: number, timeoutSeconds?: number}} [options]
@@ -102,16 +126,16 @@ export function useGet(path, parameters = {}, { refreshSeconds = 0, timeoutSecon
   const reload = () => setRound((/** @type {number} */ n) => n + 1);
   useEffect(() => {
     if (!address) return undefined;
-    let current = true;
+    const unwanted = new AbortController();
     let timer = 0;
     const finish = (/** @type {object} */ result) => {
-      if (!current) return;
+      if (unwanted.signal.aborted) return;
       setState((/** @type {any} */ old) => ({ address, round, data: old.address === address ? old.data : null, ...result }));
       if (refreshSeconds) timer = window.setInterval(() => document.hidden || reload(), refreshSeconds * 1000);
     };
-    read(address, timeoutSeconds).then((data) => finish({ data }), (failure) => finish({ failure }));
+    read(address, timeoutSeconds, [unwanted.signal]).then((data) => finish({ data }), (failure) => finish({ failure }));
     return () => {
-      current = false;
+      unwanted.abort();
       clearInterval(timer);
     };
   }, [address, round]);
