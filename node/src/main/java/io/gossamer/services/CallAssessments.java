@@ -6,6 +6,7 @@ import io.gossamer.proto.ServiceHealthReport.Calls;
 import io.gossamer.topology.ServiceId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,8 +17,10 @@ import java.util.function.Predicate;
 /** Joins the calls in the nodes' reports, and assesses each callee and caller by its worst pair. One instance serves one evaluation. */
 final class CallAssessments {
     private final Map<List<String>, CallPair> pairs = new LinkedHashMap<>();
+    private final Map<NodeId, String> nodeNames = new HashMap<>();
 
     void add(NodeId node, ServiceHealthReport report, long ageMillis) {
+        nodeNames.put(node, report.getNodeName());
         for (Calls calls : report.getCallsList()) {
             String callee = calls.getCounts().getService();
             CallPair pair = pairs.computeIfAbsent(
@@ -49,7 +52,7 @@ final class CallAssessments {
         if (all.isEmpty()) {
             return found;
         }
-        CallSymptoms symptoms = new CallSymptoms(all, services, config, unixMillis);
+        CallSymptoms symptoms = new CallSymptoms(all, new CountedRequests(services, nodeNames), config, unixMillis);
         Set<String> troubled = new HashSet<>();
         Set<NodeId> failingHosts = new HashSet<>();
         for (CallPair pair : all) {

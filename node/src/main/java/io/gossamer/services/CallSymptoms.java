@@ -8,13 +8,9 @@ import io.gossamer.services.calls.CallLimits;
 import io.gossamer.text.Durations;
 import io.gossamer.topology.ServiceId;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 
 /**
@@ -45,23 +41,13 @@ final class CallSymptoms {
     private final List<CallPair> pairs;
     private final ServiceAlertConfig config;
     private final long unixMillis;
+    private final CountedRequests counted;
 
-    /** By the name of a program or a service, what logs and spans count of its requests. */
-    private final Map<String, List<Requests>> counted = new HashMap<>();
-
-    CallSymptoms(
-            List<CallPair> pairs, Collection<List<NodeRequests>> services, ServiceAlertConfig config, long unixMillis) {
+    CallSymptoms(List<CallPair> pairs, CountedRequests counted, ServiceAlertConfig config, long unixMillis) {
         this.pairs = pairs;
+        this.counted = counted;
         this.config = config;
         this.unixMillis = unixMillis;
-        services.stream().flatMap(List::stream).map(NodeRequests::requests).forEach(requests -> {
-            counted.computeIfAbsent(requests.getService(), first -> new ArrayList<>())
-                    .add(requests);
-            requests.getProgramsList().stream()
-                    .filter(program -> !program.equals(requests.getService()))
-                    .forEach(program -> counted.computeIfAbsent(program, first -> new ArrayList<>())
-                            .add(requests));
-        });
     }
 
     /** Of two assessments of one condition, the one that decides. */
@@ -100,7 +86,7 @@ final class CallSymptoms {
 
     /** A log or a span knows the same replies, with their routes and a longer past. It does not know what never got a reply. */
     private boolean isCountedAlready(CallPair pair, Calls worst, boolean errors) {
-        double perSecond = counted.getOrDefault(pair.callee(), List.of()).stream()
+        double perSecond = counted.ofCallee(pair)
                         .mapToDouble(requests -> errors ? requests.getCount() : requests.getTimed())
                         .sum()
                 / config.window().toSeconds();
@@ -111,9 +97,7 @@ final class CallSymptoms {
 
     /** Whether a caller's own work is measured, so that its symptom would tell what users lose. */
     boolean isMeasured(CallPair pair) {
-        double logged = counted.getOrDefault(pair.caller(), List.of()).stream()
-                .mapToDouble(this::usualPerSecond)
-                .sum();
+        double logged = counted.ofCaller(pair).mapToDouble(this::usualPerSecond).sum();
         double observed = pairs.stream()
                 .filter(other -> other.callee().equals(pair.caller())
                         && !other.caller().equals(pair.caller())

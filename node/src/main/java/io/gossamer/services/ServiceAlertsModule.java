@@ -269,6 +269,7 @@ public final class ServiceAlertsModule implements NodeModule {
             ServiceHealthReport report = counts.counts()
                     .get()
                     .setNode(ByteString.copyFrom(context.self().bytes()))
+                    .setNodeName(context.config().node().name())
                     .addAllImpacts(impacts)
                     .build();
             if (report.getRequestsCount() + report.getImpactsCount() + report.getCallsCount() > 0) {

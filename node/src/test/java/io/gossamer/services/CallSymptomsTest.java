@@ -575,6 +575,18 @@ class CallSymptomsTest {
     }
 
     @Test
+    void theLogOfAProgramDoesNotSpeakForItsNamesakeOnAnotherNode() throws Exception {
+        Consumer<CalledSystem> log = system -> system.logs("nginx", 10, 200);
+        raises(
+                log.andThen(system ->
+                        system.pair("worker", "nginx@h2").protocol("http").calls(10, 5)),
+                log.andThen(system -> system.pair("worker", "nginx@h2").fails(ERROR, "502", "", "GET /", 10)),
+                30,
+                true,
+                ".*from worker to nginx fail.*");
+    }
+
+    @Test
     void aConsumerThatKeepsCrashingPages() throws Exception {
         raises(
                 QUEUE,

@@ -201,7 +201,9 @@ final class CalledSystem implements Clock {
             }
             RequestCounter.Report report = counter.step(true);
             if (report.urgent() || elapsedSeconds % 10 == 0) {
-                monitor.receive(new NodeId(1, 1), report.counts().get().build());
+                monitor.receive(
+                        new NodeId(1, 1),
+                        report.counts().get().setNodeName(HOST).build());
             }
             monitor.evaluate();
             monitor.useFiringAbsences(firing);

@@ -246,7 +246,7 @@ final class ReplayedNode implements AutoCloseable {
         RequestCounter.Report counts = counter.step(reachable);
         if (reachable && (counts.urgent() || clock.wallMillis() >= reportDueMillis)) {
             reportDueMillis = clock.wallMillis() + config.interval().toMillis();
-            leader.receive(id, counts.counts().get().build());
+            leader.receive(id, counts.counts().get().setNodeName(name).build());
         }
     }
 
