@@ -144,4 +144,9 @@ public final class HostsModule implements NodeModule {
     public Optional<String> serviceOf(long pid, String container) {
         return services.of(pid, container);
     }
+
+    /** A program's name as a service without a known process spells it, or else unchanged. */
+    public String spelling(String program) {
+        return services.spelling(program);
+    }
 }

@@ -6,6 +6,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.internal.SpanBatch;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,9 @@ final class LocalServices {
     private final Predicate<String> isThisHost;
     /** Least recently seen first. The value is the memory group, which cannot be looked up once the process has been killed. */
     private final Map<Instance, Optional<String>> instances = new LinkedHashMap<>(16, 0.75f, true);
+
+    /** The services whose spans name no process, by {@link #folded} name. */
+    private final Map<String, String> withoutProcess = new HashMap<>();
 
     /** @param isThisHost whether a {@code host.name} means this host */
     LocalServices(Cgroups cgroups, Predicate<String> isThisHost) {
@@ -47,17 +51,28 @@ final class LocalServices {
 
     private synchronized void observe(Origin origin) {
         List<KeyValue> resource = origin.resource().getAttributesList();
-        instances.computeIfAbsent(
-                new Instance(
-                        origin.service(),
-                        Attributes.text(resource, "container.id"),
-                        Attributes.text(resource, "k8s.pod.uid"),
-                        Attributes.text(resource, "process.pid"),
-                        Attributes.text(resource, "host.name")),
-                instance -> groupOf(instance, "memory"));
+        Instance sender = new Instance(
+                origin.service(),
+                Attributes.text(resource, "container.id"),
+                Attributes.text(resource, "k8s.pod.uid"),
+                Attributes.text(resource, "process.pid"),
+                Attributes.text(resource, "host.name"));
+        instances.computeIfAbsent(sender, instance -> groupOf(instance, "memory"));
         if (instances.size() > PROCESSES_MAX) {
             instances.remove(instances.keySet().iterator().next());
         }
+        if (sender.pid().isEmpty() && withoutProcess.size() < PROCESSES_MAX && isLocal(sender)) {
+            withoutProcess.putIfAbsent(folded(sender.service()), sender.service());
+        }
+    }
+
+    /** Python's SDK names no process, and its modules cannot have the hyphens of a service's name. */
+    synchronized String spelling(String program) {
+        return withoutProcess.isEmpty() ? program : withoutProcess.getOrDefault(folded(program), program);
+    }
+
+    private static String folded(String name) {
+        return name.replace('_', '-');
     }
 
     /** @param controller {@code cpu} or {@code memory} */

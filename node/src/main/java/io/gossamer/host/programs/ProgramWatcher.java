@@ -57,6 +57,9 @@ public final class ProgramWatcher implements AutoCloseable {
     /** Names the service whose spans a process sends. */
     public interface Services {
         Optional<String> of(long pid, String container);
+
+        /** A program's name as a service without a known process spells it, or else unchanged. */
+        String spelling(String program);
     }
 
     /** A program and its amount of some resource. */
@@ -182,10 +185,11 @@ public final class ProgramWatcher implements AutoCloseable {
                         : plainName(family));
     }
 
-    private static String plainName(Family family) {
+    private String plainName(Family family) {
         String known = KnownPrograms.name(family.command(), family.scope());
         String application = family.root().application;
-        return Escape.line(known.equals(family.command()) && !application.isEmpty() ? application : known);
+        return Escape.line(
+                known.equals(family.command()) && !application.isEmpty() ? services.spelling(application) : known);
     }
 
     /** Containers and traced programs have names of their own. What a logged-in user runs counts only if it listens. */

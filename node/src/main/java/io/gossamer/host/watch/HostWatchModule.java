@@ -220,7 +220,17 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
                     journal,
                     pods,
                     socketLimits,
-                    hosts::serviceOf,
+                    new ProgramWatcher.Services() {
+                        @Override
+                        public Optional<String> of(long pid, String container) {
+                            return hosts.serviceOf(pid, container);
+                        }
+
+                        @Override
+                        public String spelling(String program) {
+                            return hosts.spelling(program);
+                        }
+                    },
                     changes::record);
             watchers = new Watchers(
                     programs,

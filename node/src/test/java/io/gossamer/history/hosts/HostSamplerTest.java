@@ -18,6 +18,7 @@ import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +54,16 @@ class HostSamplerTest {
         }
         Origin origin = new Origin(resource.build(), "", InstrumentationScope.getDefaultInstance(), "");
         services.observe(new SpanBatch(List.of(new SpanRecord(origin, Span.getDefaultInstance()))));
+    }
+
+    @Test
+    void aModuleIsSpelledLikeItsServiceOnlyIfThatNamesNoOtherProcess() {
+        exports("rider-api");
+        exports("fare-api", "process.pid", "77");
+        exports("trip-api", "host.name", "n2");
+
+        assertThat(Stream.of("rider_api", "fare_api", "trip_api", "rider_cli").map(services::spelling))
+                .containsExactly("rider-api", "fare_api", "trip_api", "rider_cli");
     }
 
     private void counters(int n) {
