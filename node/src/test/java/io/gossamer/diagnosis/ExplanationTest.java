@@ -805,6 +805,14 @@ class ExplanationTest {
     }
 
     @Test
+    void aRefusalIsGivenWithItsCommonestStatus() throws Exception {
+        shop.statuses.put("stock", 404);
+        store(shop.requests(start + MINUTE / 2 - MINUTE / 60, start + MINUTE / 2, 10));
+        shop.statuses.put("stock", 401);
+        assertThat(cause().getSummary()).startsWith("stock: it refuses GET /stock with status 401");
+    }
+
+    @Test
     void badRequestsBelongToTheNewVersionOfTheirSender() throws Exception {
         shop.statuses.put("stock", 400);
         shop.versions.put("checkout-0", "2.0");

@@ -23,14 +23,20 @@ public final class LastMinutesText {
                 .filter(each -> each.is(Observation.Kind.LOST))
                 .findFirst()
                 .map(lost -> "it stopped answering" + Phrases.at(Timestamps.fromMillis(lost.lastMillis()))
-                        + resources(seen) + errorSince(seen, lost.lastMillis() - RECENT.toMillis()))
+                        + resources(seen) + recentError(seen, lost.lastMillis()))
                 .orElse(""));
     }
 
-    private static String errorSince(List<Observation> seen, long millis) {
+    /** An error without its age would be read as the host's last words. */
+    private static String recentError(List<Observation> seen, long lostMillis) {
         return seen.stream()
-                .filter(each -> each.is(Observation.Kind.ERROR) && each.lastMillis() >= millis)
-                .map(each -> "; its last error was " + Phrases.quote(each.quotation()))
+                .filter(each -> each.is(Observation.Kind.ERROR) && lostMillis - each.lastMillis() <= RECENT.toMillis())
+                .map(each -> {
+                    long minutes =
+                            Duration.ofMillis(lostMillis - each.lastMillis()).toMinutes();
+                    return "; its last error was " + Phrases.quote(each.quotation())
+                            + (minutes > 0 ? ", " + minutes + " min earlier" : "");
+                })
                 .collect(Collectors.joining());
     }
 

@@ -35,8 +35,20 @@ final class Trouble {
         List<Charge> typical = hypothesis.typical();
         SeriesKey common = Series.mostCommon(typical.stream().map(this::key));
         charges = typical.stream().filter(charge -> key(charge).equals(common)).toList();
-        example = charges.get(0);
+        example = exampleOf(charges);
         key = common;
+    }
+
+    /** The usual 404s of an operation are among the refusals of an outage. */
+    private static Charge exampleOf(List<Charge> charges) {
+        if (charges.get(0).kind() != Charge.Kind.REFUSED) {
+            return charges.get(0);
+        }
+        int status = Series.mostCommon(charges.stream().map(charge -> charge.span().status));
+        return charges.stream()
+                .filter(charge -> charge.span().status == status)
+                .findFirst()
+                .orElseThrow();
     }
 
     private SeriesKey key(Charge charge) {

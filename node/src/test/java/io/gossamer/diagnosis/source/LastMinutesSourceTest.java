@@ -87,6 +87,7 @@ class LastMinutesSourceTest {
         assertThat(withErrorAt.apply(DIED))
                 .isEqualTo(
                         "it stopped answering at 03:12:00 UTC; memory had risen to 99%, mostly java; its last error was \"no heap\"");
+        assertThat(withErrorAt.apply(DIED - 130_000)).endsWith("\"no heap\", 2 min earlier");
         assertThat(withErrorAt.apply(DIED - 3_600_000)).endsWith("mostly java");
     }
 
