@@ -68,11 +68,15 @@ final class CallSymptoms {
     Assessment assess(CallPair pair, ServiceRule rule) {
         ServiceCounts counts = new ServiceCounts(ServiceId.of(pair.callee()), pair.nodes(), config);
         Assessment assessment = counts.assess(rule, pair::callee, unixMillis);
+        boolean errors = rule == ServiceRule.ERRORS;
+        boolean unproven = assessment instanceof Assessment.Troubled || assessment instanceof Assessment.Borderline;
+        if (unproven && hasPassedToKnownCallers(pair, errors)) {
+            return new Assessment.Healthy(0);
+        }
         if (!(assessment instanceof Assessment.Troubled troubled)) {
             return assessment;
         }
         Symptom symptom = troubled.symptom();
-        boolean errors = rule == ServiceRule.ERRORS;
         Calls worst = pair.most(calls ->
                 errors ? calls.getCounts().getFailed() : calls.getCounts().getSlow());
         Defect defect = errors ? Defect.FAILED : Defect.SLOW;
@@ -82,6 +86,20 @@ final class CallSymptoms {
         return slight || isCountedAlready(pair, worst, errors)
                 ? new Assessment.Healthy(0)
                 : new Assessment.Troubled(describe(pair, worst, symptom));
+    }
+
+    /** Unidentified calls are a small part of those of known callers, and would take minutes to prove the recovery by themselves. */
+    private boolean hasPassedToKnownCallers(CallPair pair, boolean errors) {
+        return pair.any(Calls::getFromUnknown)
+                && pair.sum(calls -> calls.getCounts().getCount()) > 0
+                && pair.sum(calls -> errors
+                                ? calls.getCounts().getFailed()
+                                : calls.getCounts().getSlow())
+                        == 0
+                && pairs.stream()
+                        .anyMatch(other -> other.callee().equals(pair.callee())
+                                && !other.any(calls -> calls.getFromUnknown() || calls.getFromOutside())
+                                && other.recentPerSecond() > pair.recentPerSecond());
     }
 
     /** A log or a span knows the same replies, with their routes and a longer past. It does not know what never got a reply. */

@@ -587,6 +587,27 @@ class CallSymptomsTest {
     }
 
     @Test
+    void aFewUnidentifiedCallsDoNotOutlastTheRecoveryOfKnownCallers() throws Exception {
+        Consumer<CalledSystem> healthy = system -> {
+            system.pair("api", "proxy").protocol("http").calls(2.5, 5);
+            system.pair(HOST, "proxy").protocol("http").calls(0.6, 5);
+        };
+        for (int seed = 0; seed < 5 * SEEDS; seed++) {
+            CalledSystem system = after(seed, healthy).run(70, overload -> {
+                overload.pair("api", "proxy").calls(12, 5).fails(ERROR, "500", "", "GET /", 9);
+                overload.pair(HOST, "proxy").calls(7, 5).fails(ERROR, "500", "", "GET /", 0.5);
+            });
+            assertThat(system.ripe()).as("seed %d", seed).isNotEmpty();
+            assertThat(system.run(80, healthy)
+                            .monitor
+                            .assessment(
+                                    ServiceRule.ERRORS, ServiceId.of("proxy").key()))
+                    .as("seed %d", seed)
+                    .isInstanceOf(Assessment.Healthy.class);
+        }
+    }
+
+    @Test
     void aConsumerThatKeepsCrashingPages() throws Exception {
         raises(
                 QUEUE,

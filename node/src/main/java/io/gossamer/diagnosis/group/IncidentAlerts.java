@@ -309,7 +309,10 @@ final class IncidentAlerts {
                 : SymptomAlerts.service(lead).name();
         return !late.isEmpty()
                 && late.stream().noneMatch(service -> service.name().equals(site))
-                && counts(incident).anyMatch(symptom -> symptom.entry() || symptom.ripe())
+                // A small share of failures takes minutes to disprove, and so outlasts a repair without being new.
+                && counts(incident)
+                        .anyMatch(symptom -> symptom.ripe()
+                                || (symptom.entry() && !symptom.loss().recedes()))
                 && mesh.oldestFirst(alert -> Mesh.leadId(alert).equals(lead.getId())).stream()
                         .filter(alert -> !alert.hasClearSince()
                                 || mesh.stateNanos() - alert.getClearSince().getStateNanos()

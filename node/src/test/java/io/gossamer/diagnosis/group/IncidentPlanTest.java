@@ -22,6 +22,7 @@ import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.proto.StateStamp;
 import io.gossamer.services.Loss;
@@ -525,6 +526,40 @@ class IncidentPlanTest {
         incident("db");
         alert("shop", "service_errors").putLabels("service", "shop").setCauseId("incident db");
         assertThat(evaluate(600, 5, twice(cause("cache", 0, "shop")))).containsExactly("cache", "db");
+    }
+
+    /** An incident whose first victim has recovered, and which has announced a small share of failures at a proxy since. */
+    private List<String> afterItsRepair(boolean recedes) throws Exception {
+        incident("db")
+                .clearLateFailures()
+                .addLateFailuresBuilder()
+                .setAlertId("proxy")
+                .setAddedStateNanos(SECOND);
+        slow("db").setCauseId("incident db").getClearSinceBuilder().setStateNanos(100 * SECOND);
+        alert("proxy", "service_errors").putLabels("service", "proxy").setCauseId("incident db");
+        Symptom counts = new Symptom(
+                ServiceRule.ERRORS,
+                ServiceId.of("proxy"),
+                "proxy",
+                "6% fail",
+                AlertDetails.getDefaultInstance(),
+                0,
+                false,
+                false,
+                0.06,
+                0.04,
+                new Loss(0.08, 0, "", 0, recedes),
+                true,
+                ServiceHealthReport.Silence.Process.PROCESS_UNKNOWN,
+                List.of());
+        symptoms.put(Symptom.id("service_errors", "proxy"), counts);
+        return evaluate(200, once());
+    }
+
+    @Test
+    void anIncidentLosesItsCauseOnlyToFailuresThatGoOn() throws Exception {
+        assertThat(afterItsRepair(true)).containsExactly("db");
+        assertThat(afterItsRepair(false)).containsExactly("proxy");
     }
 
     @Test
