@@ -65,6 +65,7 @@ public final class Ranking {
                 .toList();
         ranking.mergeFallbacks();
         placed.forEach(complaint -> ranking.explain(complaint, placed));
+        ranking.mergeWaits();
         ranking.causes.sort(Comparator.comparingDouble(cause -> -cause.suspect().getScore()));
         return new Explanation(
                 List.copyOf(ranking.causes), ranking.components(placed, known.components()), known.facts());
@@ -94,6 +95,28 @@ public final class Ranking {
                                     <= CauseThresholds.SLACK_NANOS)
                     .findFirst()
                     .ifPresent(lost -> absorb(lost, slow));
+        }
+    }
+
+    /** Calls show that a server keeps its callers waiting, and their spans show the same once they end. */
+    private void mergeWaits() {
+        for (Cause wait : List.copyOf(causes)) {
+            if (wait.isConfident()
+                    && Mechanism.of(wait.suspect()).filter(Mechanism::isWaiting).isPresent()) {
+                causes.stream()
+                        .filter(traced -> traced.isConfident()
+                                && traced.ongoing()
+                                && traced.locus().nature() == Locus.Nature.SLOW
+                                && topology.resolve(
+                                                Entity.host(""), traced.locus().entity())
+                                        .contains(wait.locus().entity())
+                                && Math.abs(Timestamps.toNanos(traced.suspect().getOnset())
+                                                - Timestamps.toNanos(
+                                                        wait.suspect().getOnset()))
+                                        <= CauseThresholds.TRIGGER_NANOS)
+                        .findFirst()
+                        .ifPresent(traced -> absorb(traced, wait));
+            }
         }
     }
 

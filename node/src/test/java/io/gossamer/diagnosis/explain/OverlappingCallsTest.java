@@ -2,20 +2,26 @@ package io.gossamer.diagnosis.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.Product;
 import io.gossamer.topology.ServiceId;
 import io.gossamer.topology.Topology;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two programs on h1 use two stores on h2. Their calls are measured, and some of them count as the host's. */
 class OverlappingCallsTest {
@@ -77,6 +83,31 @@ class OverlappingCallsTest {
                 .filter(cause -> cause.share(symptom) > 0)
                 .map(cause -> cause.suspect().getDescription())
                 .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POSTGRESQL, 0, 1", "REDIS, 0, 2", "POSTGRESQL, 120, 2"})
+    void theCallsThatWaitForAServerAndTheSpansThatWereSlowThereAreOneCause(
+            Product slow, int secondsEarlier, int causes) {
+        facts.add(seen(ORDERS, Kind.WAITS).pointingAt(TO_DB));
+        facts.add(Entity.service("PostgreSQL"), Edge.Kind.MEASURED_AT, ORDERS, NOW);
+        facts.add(Entity.service("PostgreSQL"), Edge.Kind.CALLED_AT, TO_DB, NOW);
+        complain(Entity.service("PostgreSQL"), "PostgreSQL");
+        CauseSuspect query = CauseSuspect.newBuilder()
+                .setIdentity("query")
+                .setConfidence(Cause.HIGH)
+                .setOnset(Timestamps.fromMillis(ONSET - 1_000L * secondsEarlier))
+                .build();
+        Locus place = new Locus(Entity.product("", slow), Locus.Nature.SLOW, List.of());
+        Cause traced =
+                new Cause(query, ServiceId.of("site"), Map.of("site", 1.0), true, true, 1, Set.of(), false, place);
+
+        Explanation both = Ranking.rank(
+                new Topology(facts), new Inquiry(ONSET, NOW), complaints, new Explanation(List.of(traced), Map.of()));
+
+        assertThat(both.causes())
+                .hasSize(causes)
+                .anyMatch(cause -> cause.isConfident() && cause.share("PostgreSQL") == 1);
     }
 
     @Test
