@@ -35,6 +35,7 @@ final class Updates {
         if (!cause.ongoing()
                 || SymptomGroups.isStuckBehind(cause, before)
                 || cause.mayFollow(before)
+                || (isLaterSlowness(found, before) && !findings.hasLasted(cause))
                 || (same ? hasFaded(found, before) : isVictim(found, before))
                 || (isWeaker(found, before)
                         && (same ? !findings.hasLasted(cause) && !cameBackBroken : isOnPath(cause, before)))
@@ -61,6 +62,14 @@ final class Updates {
                 && !before.getMechanism().isEmpty()
                 && !found.getMechanism().equals(before.getMechanism())
                 && Timestamps.toNanos(found.getOnset()) - Timestamps.toNanos(before.getOnset()) > LATER_NANOS;
+    }
+
+    /** A program is slow for a while after the restart that ends its failures. */
+    private static boolean isLaterSlowness(CauseSuspect found, CauseSuspect before) {
+        return isLaterFault(found, before)
+                && before.getSymptom().equals("errors")
+                && found.getSymptom().equals("latency")
+                && Mechanism.of(found).filter(Mechanism::isWaiting).isPresent();
     }
 
     /** Whether it only shows how a fault that already had its reason is repaired, as a restart or slow first answers do. */

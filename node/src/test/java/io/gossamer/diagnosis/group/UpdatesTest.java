@@ -61,6 +61,18 @@ class UpdatesTest {
         assertThat(choose(sent, found, "db", 10).getOnset().getSeconds()).isEqualTo(statedSeconds);
     }
 
+    @ParameterizedTest
+    @CsvSource({"180, 10, false", "180, 90, true", "20, 10, true"})
+    void slownessLongAfterFailuresReplacesTheirCauseOnlyIfItLasts(int onsetSeconds, int seconds, boolean replaces) {
+        CauseSuspect sent = suspect("app", "changed").setSymptom("errors").build();
+        CauseSuspect found = suspect("app", "no_answer")
+                .setSymptom("latency")
+                .setOnset(Timestamps.fromSeconds(onsetSeconds))
+                .build();
+
+        assertThat(choose(sent, found, "app", seconds).getMechanism()).isEqualTo(replaces ? "no_answer" : "changed");
+    }
+
     @Test
     void theHolderStaysNamedAfterItHasLetGo() {
         CauseSuspect.Builder sent = suspect("db", "limit");
