@@ -15,6 +15,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /** Parts of sentences. Everything is bounded, because an explanation is replicated with its alert. */
@@ -36,12 +38,14 @@ public final class Phrases {
     /** Sets the summary from the suspect's other fields. */
     public static CauseSuspect.Builder summarise(CauseSuspect.Builder suspect) {
         boolean unclear = suspect.getKind().equals(Cause.UNKNOWN);
+        // A program and its service may differ only in case.
+        Set<String> listed = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
         return suspect.setSummary(summary(
                 suspect.getDescription(),
                 (unclear || !suspect.getMechanism().isEmpty() ? "," : "")
                         + since(Timestamps.toNanos(suspect.getOnset()))
                         + (suspect.getOnsetMayBeEarlier() ? " or earlier" : ""),
-                suspect.getAffectedSubjectsList(),
+                suspect.getAffectedSubjectsList().stream().filter(listed::add).toList(),
                 unclear ? "" : suspect.getLoss()));
     }
 

@@ -286,6 +286,15 @@ class ClausesTest {
     }
 
     @Test
+    void aProgramAndItsServiceAreListedOnce() {
+        CauseSuspect.Builder suspect = CauseSuspect.newBuilder()
+                .setDescription("PostgreSQL on h3 has stopped")
+                .addAllAffectedSubjects(List.of("Traefik", "keycloak", "traefik"));
+
+        assertThat(Phrases.summarise(suspect).getSummary()).endsWith("; affects Traefik and keycloak.");
+    }
+
+    @Test
     void aHeadlineKeepsItsReasonAndItsWords() {
         String cause = "90% of requests to shop fail: Redis on h1 says \"Failed opening the temp RDB file temp-1234.rdb"
                 + " (in server root dir /var/lib/redis) for saving: Permission denied\"; it was reloaded";
