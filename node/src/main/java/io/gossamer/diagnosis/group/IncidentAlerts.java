@@ -64,7 +64,8 @@ final class IncidentAlerts {
             AlertRecord lead = incident.lead.orElseThrow();
             incident.cause
                     .filter(cause -> !SymptomGroups.isAftermath(cause, lead) && !Updates.blamesRepair(cause, lead))
-                    .ifPresent(cause -> diagnoses.put(CausePlan.trouble(lead), withLoss(cause.suspect(), incident)));
+                    .map(cause -> Incidents.onLostHost(lead.getRule(), lead.getSubject(), cause.suspect()))
+                    .ifPresent(suspect -> diagnoses.put(CausePlan.trouble(lead), withLoss(suspect, incident)));
             String severity = severity(incident, List.of(), 0);
             if (!lead.hasClearSince() && !Severities.isAtLeast(lead.getSeverity(), severity)) {
                 severities.put(CausePlan.trouble(lead), severity);

@@ -73,20 +73,20 @@ public final class Incidents {
     }
 
     /** The spans of a lost host's callers show only an address that does not answer. The host is the cause of that. */
-    private static CauseSuspect onLostHost(Alert lead, CauseSuspect suspect) {
-        if (!lead.getRule().equals("node_unreachable") || suspect.getKind().equals(Cause.HOST)) {
+    static CauseSuspect onLostHost(String rule, String node, CauseSuspect suspect) {
+        if (!rule.equals("node_unreachable") || suspect.getKind().equals(Cause.HOST)) {
             return suspect;
         }
         CauseSuspect.Builder host = suspect.toBuilder()
                 .setKind(Cause.HOST)
-                .setSubject(lead.getSubject())
+                .setSubject(node)
                 .clearNodes()
-                .addNodes(lead.getSubject());
+                .addNodes(node);
         if (suspect.getChainCount() > 0) {
             host.addChain(
                     0,
                     CauseSuspect.Step.newBuilder()
-                            .setFrom(lead.getSubject())
+                            .setFrom(node)
                             .setTo(suspect.getChain(0).getFrom()));
         }
         return host.build();
@@ -111,7 +111,8 @@ public final class Incidents {
                         .min(Timestamps.comparator())
                         .orElseThrow())
                 .addAllAlerts(alerts);
-        cause.map(suspect -> onLostHost(lead, suspect)).ifPresent(incident::setCause);
+        cause.map(suspect -> onLostHost(lead.getRule(), lead.getSubject(), suspect))
+                .ifPresent(incident::setCause);
         incident.addAllCommands(
                 incident.hasCause()
                         ? Runbook.commands(incident.getCause())

@@ -720,6 +720,9 @@ class IncidentPlanTest {
         alert("n9", "node_unreachable").setKey(new NodeId(9, 9).toString()).putLabels("node", "n9");
         assertThat(evaluate(20, once(cause("stock", 0, "shop")))).isEmpty();
         assertThat(links.causes()).isEqualTo(Map.of("shop", "n9"));
+        assertThat(links.plan().diagnoses().values())
+                .map(cause -> cause.getKind() + " " + cause.getSubject())
+                .containsExactly("host n9");
     }
 
     @Test
