@@ -19,11 +19,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each case runs on several seeds, after three healthy minutes. {@code -Dseeds} asks for more. */
+@Tag("slow")
 class CallSymptomsTest {
     private static final int SEEDS = Integer.getInteger("seeds", 3);
     private static final Consumer<CalledSystem> QUERIES =

@@ -9,12 +9,14 @@ import io.gossamer.alerting.simulation.Scenario.Kind;
 import io.gossamer.alerting.simulation.Scenario.Period;
 import io.gossamer.alerting.simulation.Scenario.Stack;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two things that overlap, with the manual's routes: critical alerts go to a pager, and all go to the chat. */
+@Tag("slow")
 class OverlappingOutagesTest {
     private static final Stack X = new Stack("x", 1, false);
     private static final Stack Y = new Stack("y", 1, false);

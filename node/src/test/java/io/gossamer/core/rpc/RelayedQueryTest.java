@@ -36,11 +36,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Every member answers 1, and relays add up. */
 @Timeout(120)
+@Tag("slow")
 class RelayedQueryTest {
     private static final int SIZE = 25;
     private static final int DIRECT_MAX = 8;

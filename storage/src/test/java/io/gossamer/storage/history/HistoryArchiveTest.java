@@ -30,10 +30,12 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Rollups, retention, the budget and backups, on real databases. */
+@Tag("slow")
 class HistoryArchiveTest {
     private static final LinkId LINK = link(1, 2);
     private static final int MINUTE = 60_000;
