@@ -4,7 +4,7 @@
 
   <groupId>io.gossamer</groupId>
   <artifactId>gossamer-parent</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Gossamer</name>
   <description>A peer-to-peer monitoring mesh that watches networks, hosts and containers, stores traces, logs and metrics, and names the cause of an outage</description>

@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.gossamer</groupId>
     <artifactId>gossamer-parent</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
 
   <artifactId>gossamer-cluster-tests</artifactId>

@@ -80,7 +80,7 @@ class SecondReleaseUpgradeIT extends ReleaseUpgradeBase {
             }
         }
 
-        assertThat(Cli.ok(n1, "members")).contains("0.7.0").doesNotContain("SNAPSHOT");
+        assertThat(Cli.ok(n1, "members")).contains("0.8.0").doesNotContain("SNAPSHOT");
         assertThat(sortedLines(oldCli(n1, rollupQuery))).isEqualTo(rollups);
         assertThat(oldCli(n1, "incidents -o json")).contains("ended", "ongoing");
         assertThat(oldCli(n1, "trace " + TRACE + " -o json")).contains("before-n3-processed");
