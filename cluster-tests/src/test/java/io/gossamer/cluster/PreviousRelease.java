@@ -16,7 +16,8 @@ public enum PreviousRelease {
     V0_3("0.3.0"),
     V0_4("0.4.0"),
     V0_5("0.5.0"),
-    V0_6("0.6.0");
+    V0_6("0.6.0"),
+    V0_7("0.7.0");
 
     private static final int NOT_IN_HISTORY = 3;
     private static final long BUILD_SECONDS_MAX = 900;
