@@ -1,5 +1,6 @@
 package io.gossamer.logs.follow;
 
+import com.google.common.collect.Sets;
 import io.gossamer.proto.BlindSpot;
 import io.gossamer.proto.LogFilePosition;
 import io.gossamer.proto.LogPositions;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -25,6 +27,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -90,10 +93,35 @@ final class LogFiles implements Closeable {
         searched.addAll(saved.getPatternsList());
         setSources(wanted);
         saved.getClosedFilesList().forEach(position -> closed.put(position.getFileKey(), position));
+        Map<String, FileInfo> newestByLog = new HashMap<>();
         for (LogFilePosition position : saved.getFilesList()) {
-            if (reopen(position, nowNanos).isEmpty()) {
+            FileSource source = sources.get(position.getPattern());
+            Optional<RotatedFiles.Found> found =
+                    source == null ? Optional.empty() : rotatedFiles.find(position, files.keySet());
+            if (source == null || found.isEmpty()) {
                 closed.put(position.getFileKey(), position); // it may only be unreadable for now
+                continue;
             }
+            follow(found.get().file(), found.get().content(), position.toBuilder(), source, nowNanos);
+            newestByLog.merge(
+                    position.getPath(),
+                    found.get().file(),
+                    BinaryOperator.maxBy(Comparator.comparing(FileInfo::modified)));
+        }
+        List.copyOf(files.values()).forEach(file -> Optional.ofNullable(newestByLog.remove(file.position.getPath()))
+                .ifPresent(newest -> followMissedRotations(file, newest, nowNanos)));
+    }
+
+    /** Follows the files that were both begun and rotated away while the daemon was stopped. */
+    private void followMissedRotations(FollowedFile known, FileInfo newest, long nowNanos) {
+        String log = known.position.getPath();
+        if (FileNames.text(newest.path()).equals(log)) {
+            return;
+        }
+        for (RotatedFiles.Found missed : rotatedFiles.later(log, newest, Sets.union(files.keySet(), closed.keySet()))) {
+            LogFilePosition.Builder start =
+                    LogFilePosition.newBuilder().setPath(log).setPattern(known.position.getPattern());
+            follow(missed.file(), missed.content(), start, known.records.source, nowNanos);
         }
     }
 

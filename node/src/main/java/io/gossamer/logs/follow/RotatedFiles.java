@@ -2,8 +2,11 @@ package io.gossamer.logs.follow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.airlift.compress.MalformedInputException;
+import io.airlift.compress.zstd.ZstdInputStream;
 import io.gossamer.proto.LogFilePosition;
 import io.gossamer.text.Escape;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -13,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -23,15 +27,21 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.tukaani.xz.XZInputStream;
 
 /** Finds the content that a position describes after rotation has renamed, copied, moved or compressed it. */
 final class RotatedFiles {
     /** Only the newest files can be the latest rotation. */
     private static final int TRIED_MAX = 32;
     /** Unpacking holds up the other logs. */
-    private static final int UNPACKED_MAX = 2;
+    private static final int UNPACKED_MAX = 8;
     /** The unread part of a compressed file takes room in the data directory while it is read. */
     private static final long UNREAD_BYTES_MAX = 256L << 20;
+
+    private static final Pattern COMPRESSED = Pattern.compile(".*\\.(gz|xz|zst)");
+
+    /** Enough for every preset of xz. */
+    private static final int XZ_MEMORY_KIB_MAX = 66 << 10;
 
     private static final Pattern OLD_DIRECTORY = Pattern.compile("(?m)^[ \\t]*olddir[ \\t=]+\"?([^\"\\p{Cntrl}]+)");
     private static final Logger LOG = LoggerFactory.getLogger(RotatedFiles.class);
@@ -68,6 +78,20 @@ final class RotatedFiles {
                 .or(() -> search(path, position, taken, true));
     }
 
+    /** The rotations of a log that came after {@code found}, oldest first. Nothing of them has been read. */
+    List<Found> later(String log, FileInfo found, Set<String> taken) {
+        Pattern rotation =
+                Pattern.compile(Pattern.quote(FileNames.name(FileNames.path(log))) + "[.-]\\d[\\d-]*(\\.(gz|xz|zst))?");
+        return children(Objects.requireNonNull(found.path().getParent()))
+                .filter(other -> rotation.matcher(FileNames.name(other)).matches())
+                .flatMap(other -> FileInfo.of(other).stream())
+                .filter(file -> file.modified().compareTo(found.modified()) > 0 && !taken.contains(keyOf(file)))
+                .sorted(Comparator.comparing(FileInfo::modified))
+                .limit(TRIED_MAX)
+                .flatMap(file -> openIfHolds(file, LogFilePosition.getDefaultInstance()).stream())
+                .toList();
+    }
+
     private Optional<Found> search(Path path, LogFilePosition position, Set<String> taken, boolean compressed) {
         Path real = realPath(path);
         String stem = stem(FileNames.text(real));
@@ -100,7 +124,7 @@ final class RotatedFiles {
     }
 
     private static boolean isCompressed(Path path) {
-        return path.toString().endsWith(".gz");
+        return COMPRESSED.matcher(path.toString()).matches();
     }
 
     static Path realPath(Path path) {
@@ -160,15 +184,22 @@ final class RotatedFiles {
                     ? Optional.of(
                             new Found(new FileInfo(file.path(), keyOf(file), file.size(), file.modified()), content))
                     : Optional.empty();
-        } catch (IOException unreadable) {
+        } catch (IOException | MalformedInputException unreadable) {
             return Optional.empty();
         }
+    }
+
+    private static InputStream decompress(String name, InputStream packed) throws IOException {
+        if (name.endsWith(".xz")) {
+            return new XZInputStream(new BufferedInputStream(packed), XZ_MEMORY_KIB_MAX);
+        }
+        return name.endsWith(".zst") ? new ZstdInputStream(packed) : new GZIPInputStream(packed, 64 << 10);
     }
 
     /** Writes the head and the unread part at their offsets, and leaves a hole between them. False if the head is another file's. */
     private boolean unpack(FileInfo file, LogFilePosition position, FileChannel out) throws IOException {
         try (FileChannel packed = opener.open(file);
-                InputStream in = new GZIPInputStream(Channels.newInputStream(packed), 64 << 10)) {
+                InputStream in = decompress(file.path().toString(), Channels.newInputStream(packed))) {
             out.write(ByteBuffer.wrap(in.readNBytes(position.getHeadLength())));
             if (!FollowedFile.holds(out, position.toBuilder().clearOffset().clearPendingLength())) {
                 return false;

@@ -3,6 +3,7 @@ package io.gossamer.logs.follow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.airlift.compress.zstd.ZstdOutputStream;
 import io.gossamer.core.identity.AtomicFile;
 import io.gossamer.proto.LogPositions;
 import io.gossamer.storage.trace.LogEntry;
@@ -10,6 +11,7 @@ import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.text.TextFiles;
 import io.gossamer.time.ManualClock;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -33,12 +35,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZOutputStream;
 
 @Tag("slow")
 class LogFollowerTest {
@@ -545,5 +550,46 @@ class LogFollowerTest {
             run(follower, 3);
             assertThat(follower.problems()).singleElement().asString().contains("the rotated ", "host.logs.drop");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"app.log, gzip, .gz", "app.log*, gzip, .gz", "app.log, xz, .xz", "app.log, zstd, .zst"})
+    void threeRotationsWhileStoppedLoseAndRepeatNothing(String pattern, String program, String suffix)
+            throws Exception {
+        append("app.log", "history\n");
+        LogFollower follower = follower(pattern);
+        run(follower, 1);
+        append("app.log", "read\n");
+        run(follower, 3);
+        follower.close();
+        append("app.log", "first\n");
+        Files.move(directory.resolve("app.log"), directory.resolve("app.log.3"));
+        append("app.log.4", "older\n");
+        append("app.log.2", "second\n");
+        append("app.log.1", "third\n");
+        append("app.log", "fourth\n");
+        for (int age = 1; age <= 4; age++) {
+            Path file = directory.resolve("app.log." + age);
+            Path rotated = age == 1 ? file : Path.of(file + suffix);
+            if (age > 1) {
+                try (OutputStream out = compress(program, Files.newOutputStream(rotated))) {
+                    Files.copy(file, out);
+                }
+                Files.delete(file);
+            }
+            Files.setLastModifiedTime(rotated, FileTime.from(Instant.now().minusSeconds(3_600L * age)));
+        }
+
+        try (LogFollower resumed = follower(pattern)) {
+            assertThat(run(resumed, 30)).containsExactlyInAnyOrder("read", "first", "second", "third", "fourth");
+        }
+    }
+
+    private static OutputStream compress(String program, OutputStream out) throws IOException {
+        return switch (program) {
+            case "xz" -> new XZOutputStream(out, new LZMA2Options(0));
+            case "zstd" -> new ZstdOutputStream(out);
+            default -> new GZIPOutputStream(out);
+        };
     }
 }
