@@ -31,11 +31,15 @@ public final class TraceRouter {
         List<String> holders = List.of();
         long changedMillis;
         boolean selected;
+
+        /** An earlier entry of this trace may have had other holders. */
+        boolean incomplete;
     }
 
     private final String self;
     private final Consumer<TraceId> keepLocally;
     private final Map<TraceId, Entry> directory = new LinkedHashMap<>();
+    private final EvictedTraces evicted = new EvictedTraces();
     private final Map<String, List<TraceNotice>> outbox = new HashMap<>();
     private Placement placement;
     private Set<String> avoided = Set.of();
@@ -125,7 +129,9 @@ public final class TraceRouter {
     /** This owner's answer to a lookup: the sorted holders, or nothing if it cannot tell. */
     public synchronized List<String> holders(TraceId trace, long nowMillis) {
         Entry entry = directory.get(trace);
-        return entry == null || nowMillis - entry.changedMillis < SETTLE_MILLIS ? List.of() : entry.holders;
+        return entry == null || entry.incomplete || nowMillis - entry.changedMillis < SETTLE_MILLIS
+                ? List.of()
+                : entry.holders;
     }
 
     /** The holders if both owners name the same ones. Otherwise one has missed something, and the lookup must ask all nodes. */
@@ -161,9 +167,15 @@ public final class TraceRouter {
     }
 
     private Entry entry(TraceId trace) {
-        Entry entry = directory.computeIfAbsent(trace, key -> new Entry());
+        Entry entry = directory.computeIfAbsent(trace, key -> {
+            Entry added = new Entry();
+            added.incomplete = evicted.mayContain(trace);
+            return added;
+        });
         if (directory.size() > ENTRIES_MAX) {
-            directory.remove(directory.keySet().iterator().next());
+            TraceId oldest = directory.keySet().iterator().next();
+            directory.remove(oldest);
+            evicted.add(oldest);
         }
         return entry;
     }

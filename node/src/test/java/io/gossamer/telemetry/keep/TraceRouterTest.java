@@ -2,6 +2,7 @@ package io.gossamer.telemetry.keep;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.proto.TraceNotice;
 import io.gossamer.storage.trace.TraceId;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -80,5 +81,22 @@ class TraceRouterTest {
                         || routers.get(owner)
                                 .holders(trace, TraceRouter.SETTLE_MILLIS)
                                 .equals(List.of(holder))));
+    }
+
+    @Test
+    void aLateSpanOfAnEvictedTraceDoesNotHideItsEarlierHolders() {
+        TraceRouter owner = new TraceRouter("n0", trace -> {});
+        TraceNotice.Builder held = TraceNotice.newBuilder()
+                .setKind(TraceNotice.Kind.KIND_HELD)
+                .setTo("n0")
+                .setHolder("n1");
+        for (int id = 1; id <= 200_010; id++) {
+            owner.receive(held.setTraceLow(id).build(), 0);
+        }
+        owner.receive(held.setTraceLow(1).setHolder("n2").build(), 0);
+
+        assertThat(owner.holders(new TraceId(0, 1), TraceRouter.SETTLE_MILLIS)).isEmpty();
+        assertThat(owner.holders(new TraceId(0, 200_010), TraceRouter.SETTLE_MILLIS))
+                .containsExactly("n1");
     }
 }
