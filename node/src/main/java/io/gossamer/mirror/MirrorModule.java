@@ -11,6 +11,7 @@ import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.CopyBatch;
 import io.gossamer.proto.CopyCheck;
@@ -137,6 +138,15 @@ public final class MirrorModule implements NodeModule {
 
     public void add(Feed feed) {
         feeds.put(feed.name(), feed);
+    }
+
+    /** Whether this node's data may go to another one without the user's word, and there is one that runs. */
+    public boolean mayHandOver() {
+        return config().enabled()
+                && membership.view().members().stream()
+                                .filter(member -> member.state() == MemberState.ALIVE)
+                                .count()
+                        > 1;
     }
 
     public Presence presence() {

@@ -421,6 +421,7 @@ public final class TelemetryModule implements NodeModule {
 
     private IngestStatusReply status() {
         IngestStatusReply.Builder status = IngestStatusReply.newBuilder()
+                .setMayHandOver(mirror.mayHandOver())
                 .setNode(context.config().node().name())
                 .setDiskBudgetBytes(diskBudgetBytes)
                 .addAllProblems(problems());

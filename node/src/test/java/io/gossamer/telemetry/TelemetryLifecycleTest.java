@@ -73,12 +73,10 @@ class TelemetryLifecycleTest {
         Path backup = directory.resolve("n3.backup");
         assertThat(run(hasty, "backup --traces --out " + backup)).contains("with 1 spans and logs");
 
-        assertThat(run(hasty, "leave")).contains("warning: n3 stores 1 spans", "--hand-over");
+        assertThat(run(hasty, "leave --no-hand-over")).doesNotContain("Handed over");
         await().untilAsserted(() ->
                 assertThat(run(stays, "trace 3")).contains("n3 left the mesh").doesNotContain("expired"));
-        assertThat(run(careful, "leave --hand-over"))
-                .contains("Handed over 10000")
-                .doesNotContain("warning");
+        assertThat(run(careful, "leave")).contains("Handed over 10000").doesNotContain("warning");
         assertThat(Fixtures.stored(stays, Tier.RECENT, 2))
                 .hasSize(10_000)
                 .allMatch(span -> span.origin().node().equals("n2"));

@@ -16,9 +16,7 @@ import io.gossamer.proto.PromQlGrpc;
 import io.gossamer.proto.SeriesUsageRequest;
 import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.text.Escape;
-import java.io.Console;
 import java.time.Duration;
-import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -35,12 +33,14 @@ import picocli.CommandLine.Option;
 public final class LeaveVerb extends ChangeVerb<ChangeReply> {
     @Option(
             names = "--hand-over",
-            description = "First copy this node's spans, logs, pins and metrics to another node.")
-    boolean handOver;
+            negatable = true,
+            description =
+                    "First copy this node's spans, logs, pins and metrics to another node. The default, unless there is none or mirror.enabled is false.")
+    Boolean handOver;
 
     @Override
     protected ChangeReply change(MeshClient mesh) {
-        if (handOver || offerHandOver(mesh)) {
+        if (handOver != null ? handOver : handsOverByDefault(mesh)) {
             handOver(mesh);
         }
         return mesh.ask(stub -> stub.leave(LeaveRequest.getDefaultInstance()), Duration.ofSeconds(30));
@@ -51,8 +51,8 @@ public final class LeaveVerb extends ChangeVerb<ChangeReply> {
         return reply.getText();
     }
 
-    /** Warns if traces would leave with the node, and asks if there is a person to ask. */
-    private boolean offerHandOver(MeshClient mesh) {
+    /** Otherwise warns of what leaves with the node. */
+    private boolean handsOverByDefault(MeshClient mesh) {
         IngestStatusReply stored;
         try {
             stored = mesh.call(TraceIngestGrpc.getIngestStatusMethod(), IngestStatusRequest.getDefaultInstance());
@@ -63,6 +63,9 @@ public final class LeaveVerb extends ChangeVerb<ChangeReply> {
         if (stored.getSpans() + stored.getLogs() == 0 && !hasSeries) {
             return false;
         }
+        if (stored.getMayHandOver()) {
+            return true;
+        }
         terminal()
                 .err()
                 .println(
@@ -70,9 +73,7 @@ public final class LeaveVerb extends ChangeVerb<ChangeReply> {
                                 + " spans and " + stored.getLogs()
                                 + " log records" + (hasSeries ? ", and metrics" : "")
                                 + ". Except for kept traces, the mesh loses them unless you leave with --hand-over; they remain in the data directory.");
-        Console console = terminal().interactive() ? System.console() : null;
-        String answer = console == null ? null : console.readLine("Hand them over to another node first? [Y/n] ");
-        return answer != null && !answer.strip().toLowerCase(Locale.ROOT).startsWith("n");
+        return false;
     }
 
     private void handOver(MeshClient mesh) {
@@ -96,7 +97,7 @@ public final class LeaveVerb extends ChangeVerb<ChangeReply> {
                     .hasDiskBytes();
         } catch (CommandException unknown) {
             // An old daemon has none, and a broken store must not prevent leaving.
-            if (handOver) {
+            if (Boolean.TRUE.equals(handOver)) {
                 terminal().err().println("gossamer: warning: no metrics were handed over: " + unknown.getMessage());
             }
             return false;

@@ -80,7 +80,7 @@ public final class TransferService {
             throw new CallFailure(
                     CallFailure.Kind.CONFLICT,
                     "the traces could not be handed over: " + refused.getMessage(),
-                    "try again, or save them with `gossamer backup --traces`",
+                    "try again, or save them with `gossamer backup --traces` and leave with --no-hand-over",
                     refused);
         }
     }
