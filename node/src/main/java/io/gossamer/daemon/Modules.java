@@ -156,7 +156,8 @@ final class Modules implements AutoCloseable {
                         .keptRetention());
         TelemetryModule telemetry = add(new TelemetryModule(
                 context, membership, mirror, registry.metrics().meters()));
-        Topic<List<LoggedRequest>> loggedRequests = AccessLogs.follow(telemetry, clock);
+        AccessLogs.Topics logged = AccessLogs.follow(telemetry, clock);
+        Topic<List<LoggedRequest>> loggedRequests = logged.current();
         Topic<CallWindow> callWindows = new Topic<>("call windows");
         MetricsModule metrics = add(new MetricsModule(
                 context,
@@ -181,7 +182,7 @@ final class Modules implements AutoCloseable {
                 instruments,
                 mirror,
                 SeriesFeed::stored,
-                loggedRequests));
+                logged.all()));
         LogQueryModule logQuery = add(new LogQueryModule(
                 context,
                 membership,
@@ -264,7 +265,7 @@ final class Modules implements AutoCloseable {
                 rules::budgets,
                 alerting.mailer()));
         add(new SpanSeriesModule(context, telemetry, traceQuery));
-        add(new MonitoringModule(context, membership, replication, links, targets, telemetry, loggedRequests));
+        add(new MonitoringModule(context, membership, replication, links, targets, telemetry, logged.all()));
 
         telemetry.spans().subscribe(new ChangeWatcher(config.node().name(), clock, changes.log()::record)::add);
         ServiceAlertsModule serviceAlerts = add(new ServiceAlertsModule(

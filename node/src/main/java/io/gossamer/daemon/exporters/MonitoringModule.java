@@ -18,11 +18,10 @@ import io.gossamer.model.RaftView;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.proto.MatrixRequest;
-import io.gossamer.services.requests.LoggedRequest;
+import io.gossamer.services.requests.LoggedMinute;
 import io.gossamer.telemetry.TelemetryModule;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.List;
 import java.util.Map;
 
 /** Exports measurements to Prometheus and the topology to SDN controllers. */
@@ -37,7 +36,7 @@ public final class MonitoringModule implements NodeModule {
     private final LinksModule links;
     private final TargetsModule targets;
     private final TelemetryModule telemetry;
-    private final Topic<List<LoggedRequest>> loggedRequests;
+    private final Topic<LoggedMinute> loggedRequests;
 
     public MonitoringModule(
             NodeContext context,
@@ -46,7 +45,7 @@ public final class MonitoringModule implements NodeModule {
             LinksModule links,
             TargetsModule targets,
             TelemetryModule telemetry,
-            Topic<List<LoggedRequest>> loggedRequests) {
+            Topic<LoggedMinute> loggedRequests) {
         this.context = context;
         this.membership = membership;
         this.replication = replication;
@@ -65,7 +64,7 @@ public final class MonitoringModule implements NodeModule {
         targets.windows()
                 .subscribe(window -> context.scheduler().soon("target metrics", () -> series.onTargetWindow(window)));
         telemetry.spans().subscribe(series::onSpans);
-        loggedRequests.subscribe(series::onLoggedRequests);
+        loggedRequests.subscribe(minute -> series.onLoggedRequests(minute.requests()));
         registry.metrics()
                 .beforeScrape(
                         () -> series.refresh(replication.consensus().view().role() == RaftView.Role.LEADER));

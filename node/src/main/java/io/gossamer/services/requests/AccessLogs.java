@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,6 +35,11 @@ public final class AccessLogs {
     private static final String PATH = "url.path";
     private static final String BETWEEN_QUOTED_FIELDS = "\" \"";
     private static final int SITES_MAX = 500;
+
+    /** Totals are kept no longer. */
+    private static final long BACKLOG_NANOS_MAX = Duration.ofDays(3).toNanos();
+
+    private static final long MINUTE_NANOS = Duration.ofMinutes(1).toNanos();
 
     /** An older line is a backlog. Some servers date a request by its start, so this exceeds their usual timeouts. */
     private static final long AGE_NANOS_MAX = Duration.ofMinutes(6).toNanos();
@@ -50,6 +56,7 @@ public final class AccessLogs {
     private final Clock clock;
     private final long startedNanos;
     private final JobLogs jobs = new JobLogs();
+    private final JobLogs backlogJobs = new JobLogs();
     private final Map<String, Routes> sites = new LinkedHashMap<>(16, 0.75f, true);
 
     private final TracedServices traced = new TracedServices();
@@ -59,15 +66,31 @@ public final class AccessLogs {
         startedNanos = clock.monotonicNanos();
     }
 
-    /** The requests in this host's access logs, except those that have spans. Published on the ingest thread. */
-    public static Topic<List<LoggedRequest>> follow(TelemetryModule telemetry, Clock clock) {
-        Topic<List<LoggedRequest>> logged = new Topic<>("logged requests");
+    /**
+     * The requests in this host's access logs, except those that have spans. Published on the ingest thread.
+     *
+     * @param current those that tell how a site does now
+     * @param all the same with those of a backlog, for statistics
+     */
+    public record Topics(Topic<List<LoggedRequest>> current, Topic<LoggedMinute> all) {}
+
+    public static Topics follow(TelemetryModule telemetry, Clock clock) {
+        Topics topics = new Topics(new Topic<>("logged requests"), new Topic<>("logged requests by minute"));
         AccessLogs access = new AccessLogs(clock);
         telemetry.spans().subscribe(access::addSpans);
-        telemetry.hostLogs().subscribe(logs -> Optional.of(access.requests(logs))
-                .filter(requests -> !requests.isEmpty())
-                .ifPresent(logged::publish));
-        return logged;
+        telemetry.hostLogs().subscribe(logs -> access.publish(logs, topics));
+        return topics;
+    }
+
+    void publish(List<LogEntry> entries, Topics topics) {
+        Map<Long, List<LoggedRequest>> backlog = new TreeMap<>();
+        List<LoggedRequest> current = requests(entries, backlog);
+        if (!current.isEmpty()) {
+            topics.current().publish(current);
+            topics.all().publish(new LoggedMinute(clock.wallNanos() / MINUTE_NANOS, current));
+        }
+        backlog.values().removeIf(List::isEmpty);
+        backlog.forEach((minute, requests) -> topics.all().publish(new LoggedMinute(minute, requests)));
     }
 
     public static boolean isRequest(LogEntry entry) {
@@ -79,18 +102,27 @@ public final class AccessLogs {
         traced.add(spans, clock.monotonicNanos());
     }
 
+    /** Without those of a backlog. */
     public List<LoggedRequest> requests(List<LogEntry> entries) {
-        List<LoggedRequest> requests = new ArrayList<>();
+        return requests(entries, new HashMap<>());
+    }
+
+    private List<LoggedRequest> requests(List<LogEntry> entries, Map<Long, List<LoggedRequest>> backlogByMinute) {
+        List<LoggedRequest> current = new ArrayList<>();
         Map<String, String> namesByFile = new HashMap<>();
         long now = clock.monotonicNanos();
         long oldest = clock.wallNanos() - Math.min(AGE_NANOS_MAX, now - startedNanos + BEFORE_START_NANOS_MAX);
         traced.expire(now);
         for (LogEntry entry : entries) {
-            if (SkewedLogs.countedNanos(entry) < oldest || isProbe(entry)) {
+            long nanos = SkewedLogs.countedNanos(entry);
+            if (nanos < oldest - BACKLOG_NANOS_MAX || isProbe(entry)) {
                 continue;
             }
+            boolean late = nanos < oldest;
+            List<LoggedRequest> requests =
+                    late ? backlogByMinute.computeIfAbsent(nanos / MINUTE_NANOS, first -> new ArrayList<>()) : current;
             if (!isRequest(entry)) {
-                addJobs(entry, requests);
+                addJobs(entry, late ? backlogJobs : jobs, requests);
                 continue;
             }
             String program = Attributes.text(entry.origin().resource().getAttributesList(), PROGRAM);
@@ -98,7 +130,7 @@ public final class AccessLogs {
                     Attributes.text(entry.origin().resource().getAttributesList(), "log.file.path"),
                     AccessLogs::siteOf);
             String site = entry.service().equals(program) && !ofFile.isEmpty() ? ofFile : siteOf(entry);
-            if (site.isEmpty() || traced.has(program)) {
+            if (site.isEmpty() || traced.has(program) || (late && traced.has(site))) {
                 continue;
             }
             List<KeyValue> attributes = entry.log().getAttributesList();
@@ -110,14 +142,14 @@ public final class AccessLogs {
                 requests.add(request(site, program, entry));
             }
         }
-        return requests;
+        return current;
     }
 
-    private void addJobs(LogEntry entry, List<LoggedRequest> requests) {
+    private void addJobs(LogEntry entry, JobLogs known, List<LoggedRequest> requests) {
         List<JobEvent> events = JobEvent.in(entry.log().getBody().getStringValue());
         if (!events.isEmpty() && !entry.service().isEmpty() && !traced.has(entry.service())) {
             String program = Attributes.text(entry.origin().resource().getAttributesList(), PROGRAM);
-            jobs.addTo(
+            known.addTo(
                     requests,
                     events,
                     Product.isRuntime(entry.service()) ? events.get(0).framework() : siteOf(entry),

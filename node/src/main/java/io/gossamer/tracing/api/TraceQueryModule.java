@@ -26,7 +26,7 @@ import io.gossamer.proto.TraceLinksGrpc;
 import io.gossamer.proto.TraceQlGrpc;
 import io.gossamer.proto.TraceQueryGrpc;
 import io.gossamer.proto.TraceShardGrpc;
-import io.gossamer.services.requests.LoggedRequest;
+import io.gossamer.services.requests.LoggedMinute;
 import io.gossamer.storage.history.LinkHistoryReader;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
@@ -91,7 +91,7 @@ public final class TraceQueryModule implements NodeModule {
             InstrumentModule instruments,
             MirrorModule mirror,
             CopyShards.SeriesFinder copiedSeries,
-            Topic<List<LoggedRequest>> loggedRequests) {
+            Topic<LoggedMinute> loggedRequests) {
         this.telemetry = telemetry;
         this.instruments = instruments;
         this.context = context;
@@ -104,8 +104,7 @@ public final class TraceQueryModule implements NodeModule {
                         .member(membership.directory().self())
                         .map(Member::name)
                         .orElse(""));
-        loggedRequests.subscribe(
-                requests -> loggedTotals.add(requests, context.clock().wallMillis()));
+        loggedRequests.subscribe(logged -> loggedTotals.add(logged.requests(), logged.minute() * 60_000));
         copies = new CopyShards(mirror, telemetry, copiedSeries, context.clock());
         MeshShards shards = new MeshShards(membership, shard, copies, telemetry::holders);
         rosters = new RosterPublisher(context, telemetry, shards, mirror.recipients());

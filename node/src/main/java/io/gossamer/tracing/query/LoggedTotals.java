@@ -33,8 +33,8 @@ public final class LoggedTotals {
     /** Saving thread only. */
     private long prunedHour;
 
-    public synchronized void add(List<LoggedRequest> requests, long nowMillis) {
-        Map<Route, RequestTally> rows = pending.computeIfAbsent(nowMillis / 60_000, minute -> new HashMap<>());
+    public synchronized void add(List<LoggedRequest> requests, long unixMillis) {
+        Map<Route, RequestTally> rows = pending.computeIfAbsent(unixMillis / 60_000, minute -> new HashMap<>());
         requests.stream().filter(LoggedRequest::isFinished).forEach(request -> row(
                         rows, new Route(request.service(), request.route()))
                 .add(request));

@@ -3,6 +3,7 @@ package io.gossamer.services.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.core.environment.SystemClock;
+import io.gossamer.core.events.Topic;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
@@ -17,6 +18,7 @@ import io.opentelemetry.proto.resource.v1.Resource;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -30,11 +32,15 @@ class AccessLogsTest {
     private String line = "";
 
     private List<LoggedRequest> read(String file, String path, int status, Duration age) {
+        return logs.requests(entry(file, path, status, age));
+    }
+
+    private List<LogEntry> entry(String file, String path, int status, Duration age) {
         Resource resource = Origin.of("nginx").resource().toBuilder()
                 .addAttributes(Attributes.of(AccessLogs.PROGRAM, "nginx"))
                 .addAttributes(Attributes.of("log.file.path", "/var/log/nginx/" + file))
                 .build();
-        return logs.requests(List.of(new LogEntry(
+        return List.of(new LogEntry(
                 new Origin(resource, "", InstrumentationScope.getDefaultInstance(), ""),
                 LogRecord.newBuilder()
                         .setTimeUnixNano(clock.wallNanos() - age.toNanos())
@@ -43,7 +49,7 @@ class AccessLogsTest {
                                 Attributes.of("http.request.method", "GET"),
                                 Attributes.of("url.path", path),
                                 Attributes.of("http.response.status_code", status)))
-                        .build())));
+                        .build()));
     }
 
     private String route(String path, int status) {
@@ -105,7 +111,7 @@ class AccessLogsTest {
     }
 
     @Test
-    void aBacklogAndRequestsWithSpansAreNotCounted() {
+    void aBacklogAndRequestsWithSpansRaiseNoAlert() {
         assertThat(read("access.log", "/", 500, Duration.ofHours(1))).isEmpty();
         assertThat(read("access.log", "/", 500, Duration.ofMinutes(1)))
                 .as("from before the start")
@@ -141,5 +147,25 @@ class AccessLogsTest {
         IntStream.range(0, 130).forEach(i -> route("/user/" + (char) ('a' + i / 26) + (char) ('a' + i % 26), 200));
         assertThat(route("/user/zoe", 200)).isEqualTo("GET /user/{id}");
         assertThat(route("/checkout", 200)).isEqualTo("GET /checkout");
+    }
+
+    @Test
+    void aBacklogCountsInTheStatisticsOfItsOwnMinute() {
+        AccessLogs.Topics topics = new AccessLogs.Topics(new Topic<>("current"), new Topic<>("all"));
+        List<LoggedRequest> current = new ArrayList<>();
+        List<LoggedMinute> all = new ArrayList<>();
+        topics.current().subscribe(current::addAll);
+        topics.all().subscribe(all::add);
+        List<LogEntry> late = entry("access.log", "/", 500, Duration.ofMinutes(20));
+        logs.publish(late, topics);
+        logs.publish(entry("access.log", "/", 200, Duration.ZERO), topics);
+
+        assertThat(current).extracting(LoggedRequest::status).containsExactly(200);
+        assertThat(all)
+                .flatExtracting(LoggedMinute::requests)
+                .extracting(LoggedRequest::status)
+                .containsExactly(500, 200);
+        assertThat(all.get(0).minute())
+                .isEqualTo(Duration.ofNanos(late.get(0).timeNanos()).toMinutes());
     }
 }
