@@ -5,10 +5,12 @@ import io.gossamer.config.SharedConfig;
 import io.gossamer.config.value.RawValue;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Converts one {@code alertmanager.yml}. A receiver with several destinations becomes several, with a route to each. */
@@ -22,7 +24,8 @@ final class AlertmanagerConverter {
     private static final String NOBODY = "log";
 
     private final Conversion out;
-    private final Map<String, List<String>> destinations = new HashMap<>();
+    private final Map<String, List<String>> destinations = new LinkedHashMap<>();
+    private final Set<String> leftOut = new HashSet<>();
 
     AlertmanagerConverter(Conversion out) {
         this.out = out;
@@ -90,10 +93,28 @@ final class AlertmanagerConverter {
             }
         });
         if (names.isEmpty() && !source.all.isEmpty()) {
-            out.notes.add("The alerts for receiver " + written
-                    + " will reach nobody. Their routes lead to `log` until you change them.");
+            leftOut.add(written);
         }
         destinations.put(written, names.isEmpty() ? List.of(NOBODY) : names);
+    }
+
+    /** Alerts for a receiver that was left out go to the parent route's receivers, or else to all. */
+    private List<String> substitutes(String receiver, List<String> inherited, RawValue.Place place) {
+        List<String> names = inherited.equals(List.of(NOBODY))
+                ? destinations.values().stream()
+                        .flatMap(List::stream)
+                        .filter(name -> !name.equals(NOBODY))
+                        .toList()
+                : inherited;
+        if (names.isEmpty()) {
+            out.losesAlerts = true;
+            out.notes.add("The alerts for receiver " + receiver
+                    + " will reach nobody, because no receiver could be converted.");
+            return List.of(NOBODY);
+        }
+        out.notes.add("The alerts for receiver " + receiver + " go to " + String.join(" and ", names)
+                + " until you change the route at " + place.where() + ".");
+        return names;
     }
 
     private Optional<Fields> route(Fields source, List<String> inherited) {
@@ -101,7 +122,9 @@ final class AlertmanagerConverter {
         if (!receiver.isEmpty() && !destinations.containsKey(receiver)) {
             out.omit(source.place, "receiver of a route", "no receiver is named " + receiver);
         }
-        List<String> names = destinations.getOrDefault(receiver, inherited);
+        List<String> names = leftOut.contains(receiver)
+                ? substitutes(receiver, inherited, source.place)
+                : destinations.getOrDefault(receiver, inherited);
         List<RawValue> written = source.takeItems("routes");
         Fields route = new Fields(source.place);
         List.of("matchers", "match", "match_re").forEach(field -> route.move(source, field, field));

@@ -22,6 +22,9 @@ final class Conversion {
     final List<String> omissions = new ArrayList<>();
     final Set<String> notes = new LinkedHashSet<>();
 
+    /** Whether alerts that reached somebody would now reach nobody. */
+    boolean losesAlerts;
+
     private final GossamerConfig defaults;
     private final Map<String, List<RawValue>> lists = new HashMap<>();
     private final Map<String, Set<String>> names = new HashMap<>();

@@ -69,7 +69,7 @@ public final class ImportConfigCommand extends Verb {
             throw new CommandException(ExitCode.USAGE, "nothing could be converted");
         }
         terminal().out().print(yaml);
-        return strict && !out.omissions.isEmpty() ? ExitCode.NO : ExitCode.OK;
+        return out.losesAlerts || (strict && !out.omissions.isEmpty()) ? ExitCode.NO : ExitCode.OK;
     }
 
     private void addFile(Path file, Conversion out) throws IOException {

@@ -144,9 +144,14 @@ class ImportConfigCommandTest {
         assertThat(receivers.apply(Map.of("severity", "critical"))).containsExactly("Team-X-email", "Team-X-slack");
         assertThat(receivers.apply(Map.of("severity", "critical", "rule_severity", "page")))
                 .containsExactly("pager");
+        assertThat(receivers.apply(Map.of("team", "db"))).containsExactly("Team-X-email", "Team-X-slack");
         assertThat(receivers.apply(Map.of("alertname", "Watchdog"))).containsExactly("log");
         assertThat(err)
-                .contains("title of receiver", "opsgenie_configs", "genie will reach nobody", "`continue`")
+                .contains(
+                        "title of receiver",
+                        "opsgenie_configs",
+                        "genie go to Team-X-email and Team-X-slack",
+                        "`continue`")
                 .doesNotContain("hunter2");
     }
 
@@ -210,5 +215,12 @@ class ImportConfigCommandTest {
                 .allMatch(line -> line.contains("errors"));
         assertThat(err).contains("LogQL in 3 of its 5 rules");
         load();
+    }
+
+    @Test
+    void anImportWhoseAlertsWouldReachNobodyFails() throws Exception {
+        assertThat(convert("{route: {receiver: genie}, receivers: [{name: genie, opsgenie_configs: [{api_key: k}]}]}"))
+                .isEqualTo(1);
+        assertThat(err).contains("genie will reach nobody");
     }
 }
