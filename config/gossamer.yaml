@@ -255,16 +255,16 @@ tracing:
     # enabled: true                     # true or false
     # Six intervals form the window. Keep it above the exporters' batch delay, and the same on every node.
     # interval: 10s                     # a duration from 1s to 5m
-    # How long a condition must be over to resolve and, if set, hold to fire. Unset, the wait follows the evidence.
-    # for: 1m                           # a duration from 0s to 24h
-    # Severity of service alerts. Unset, an outage of an entry service is critical.
-    # severity: warning                 # one of info, warning, critical
+    # How long a condition must hold to fire, and be over to resolve. Unset, it fires by the evidence and resolves after 1m.
+    # for:                              # a duration from 0s to 24h
+    # Severity of service alerts. Unset, it follows what users lose.
+    # severity:                         # one of info, warning, critical
     # A service with fewer requests in the window raises no alert. Unset, it does once the evidence is enough.
-    # requests_min: 20                  # a whole number from 1 to 1000000
-    # Alert when more than this share of requests fails. Unset, so does a smaller share that is far above the usual one.
-    # error_ratio: 0.05                 # a ratio from 0 to 1, or a percentage
-    # Alert when more than this share of requests is slow. Unset, so does a smaller share that is very slow.
-    # slow_ratio: 0.1                   # a ratio from 0 to 1, or a percentage
+    # requests_min:                     # a whole number from 1 to 1000000
+    # Alert when more than this share of requests fails. Unset, that is 5%, or a smaller share that is far above the usual one.
+    # error_ratio:                      # a ratio from 0 to 1, or a percentage
+    # Alert when more than this share of requests is slow. Unset, that is 10%, or a smaller share that is very slow.
+    # slow_ratio:                       # a ratio from 0 to 1, or a percentage
     # A longer request is slow. 0s: twice its operation's usual p95, and at least 50 ms above it.
     # latency: 0s                       # a duration from 0s to 24h
     # Thresholds per service: {checkout: {latency: 300ms, error_ratio: 1%}}.

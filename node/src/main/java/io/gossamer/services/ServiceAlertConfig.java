@@ -59,35 +59,30 @@ public record ServiceAlertConfig(
             Quantity.duration("1s", "5m"),
             "10s",
             "Six intervals form the window. Keep it above the exporters' batch delay, and the same on every node.");
-    private static final ConfigKey<Duration> FOR = ConfigKey.of(
+    private static final ConfigKey<Duration> FOR = ConfigKey.optional(
                     "tracing.alerts.for",
                     Quantity.duration("0s", "24h"),
-                    "1m",
-                    "How long a condition must be over to resolve and, if set, hold to fire. Unset, the wait follows the evidence.")
+                    "How long a condition must hold to fire, and be over to resolve. Unset, it fires by the evidence and resolves after 1m.")
             .reloadable();
-    private static final ConfigKey<String> SEVERITY = ConfigKey.of(
+    private static final ConfigKey<String> SEVERITY = ConfigKey.optional(
                     "tracing.alerts.severity",
                     Scalars.word(Severities.NAMES),
-                    "warning",
-                    "Severity of service alerts. Unset, an outage of an entry service is critical.")
+                    "Severity of service alerts. Unset, it follows what users lose.")
             .reloadable();
-    private static final ConfigKey<Integer> REQUESTS_MIN = ConfigKey.of(
+    private static final ConfigKey<Integer> REQUESTS_MIN = ConfigKey.optional(
                     "tracing.alerts.requests_min",
                     Scalars.whole(1, 1_000_000),
-                    "20",
                     "A service with fewer requests in the window raises no alert. Unset, it does once the evidence is enough.")
             .reloadable();
-    private static final ConfigKey<Double> ERROR_RATIO = ConfigKey.of(
+    private static final ConfigKey<Double> ERROR_RATIO = ConfigKey.optional(
                     "tracing.alerts.error_ratio",
                     Quantity.ratio(0, 1),
-                    "0.05",
-                    "Alert when more than this share of requests fails. Unset, so does a smaller share that is far above the usual one.")
+                    "Alert when more than this share of requests fails. Unset, that is 5%, or a smaller share that is far above the usual one.")
             .reloadable();
-    private static final ConfigKey<Double> SLOW_RATIO = ConfigKey.of(
+    private static final ConfigKey<Double> SLOW_RATIO = ConfigKey.optional(
                     "tracing.alerts.slow_ratio",
                     Quantity.ratio(0, 1),
-                    "0.1",
-                    "Alert when more than this share of requests is slow. Unset, so does a smaller share that is very slow.")
+                    "Alert when more than this share of requests is slow. Unset, that is 10%, or a smaller share that is very slow.")
             .reloadable();
     private static final ConfigKey<Duration> LATENCY = ConfigKey.of(
                     "tracing.alerts.latency",
@@ -109,8 +104,8 @@ public record ServiceAlertConfig(
             List.of(ENABLED, INTERVAL, FOR, SEVERITY, REQUESTS_MIN, ERROR_RATIO, SLOW_RATIO, LATENCY, SERVICES),
             (values, context) -> {
                 Thresholds defaults = new Thresholds(
-                        values.get(ERROR_RATIO),
-                        values.get(SLOW_RATIO),
+                        values.find(ERROR_RATIO).orElse(0.05),
+                        values.find(SLOW_RATIO).orElse(0.1),
                         values.get(LATENCY),
                         values.isSet(ERROR_RATIO),
                         values.isSet(SLOW_RATIO));
@@ -127,9 +122,9 @@ public record ServiceAlertConfig(
                 return new ServiceAlertConfig(
                         values.get(ENABLED),
                         values.get(INTERVAL),
-                        values.get(FOR),
-                        values.get(SEVERITY),
-                        values.get(REQUESTS_MIN),
+                        values.find(FOR).orElse(Duration.ofMinutes(1)),
+                        values.find(SEVERITY).orElse("warning"),
+                        values.find(REQUESTS_MIN).orElse(20),
                         defaults,
                         Collections.unmodifiableMap(services),
                         values.isSet(FOR),

@@ -2,6 +2,7 @@ package io.gossamer.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.services.ServiceAlertConfig;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,6 +46,8 @@ class ConfigDocumentTest {
         assertThat(text.lines().filter(line -> line.matches(" +[a-z0-9_]+:.* # .*")))
                 .hasSameSizeAs(ConfigRegistry.INSTALLED.writable());
         assertThat(load(open)).isEqualTo(defaults());
+        assertThat(load(open).section(ServiceAlertConfig.SECTION))
+                .isEqualTo(defaults().section(ServiceAlertConfig.SECTION));
     }
 
     @Test
