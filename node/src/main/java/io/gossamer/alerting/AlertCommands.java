@@ -7,19 +7,27 @@ import io.gossamer.control.ControlView;
 import io.gossamer.control.service.Decisions;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Replies;
+import io.gossamer.detect.Lapses;
 import io.gossamer.proto.AcknowledgeAlert;
 import io.gossamer.proto.AcknowledgeRequest;
 import io.gossamer.proto.AddSilenceReply;
 import io.gossamer.proto.AddSilenceRequest;
+import io.gossamer.proto.AlertChange;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.ChangeReply;
+import io.gossamer.proto.CloseAlertRequest;
 import io.gossamer.proto.ExpireSilenceRequest;
 import io.gossamer.proto.SilenceRecord;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/** Acknowledgements and silences, as replicated commands. Each reply reflects the state after the command was applied. */
+/** Acknowledgements, closings and silences, as replicated commands. Each reply reflects the state after the command was applied. */
 final class AlertCommands {
+    private static final int CLOSE_ATTEMPTS = 5;
+    private static final int NAME_MAX = 100;
+
     private final Decisions decisions;
 
     AlertCommands(Decisions decisions) {
@@ -53,6 +61,48 @@ final class AlertCommands {
         return said.hasAt()
                 && said.getBy().equals(request.getBy())
                 && said.getComment().equals(request.getComment());
+    }
+
+    /** Marks the alert that leads the incident. The leader's next evaluation ends those of its alerts whose trouble it does not see. */
+    CompletableFuture<ChangeReply> close(ControlView view, CloseAlertRequest request) {
+        if (request.getBy().length() > NAME_MAX) {
+            throw tooLong("the name", request.getBy().length(), NAME_MAX);
+        }
+        AlertRecord alert = view.open().get(request.getAlertId());
+        if (alert == null || !alert.hasFiringAt()) {
+            throw new CallFailure(
+                    CallFailure.Kind.CONFLICT,
+                    "alert " + request.getAlertId() + " is not firing",
+                    "only firing alerts can be closed");
+        }
+        String person = request.getBy().isBlank() ? "an operator" : request.getBy();
+        return markClosed(Lapses.lead(view, alert), person, CLOSE_ATTEMPTS)
+                .thenApply(
+                        marked -> Replies.changed(
+                                alert.hasUnjudgedSince() || alert.hasClearSince()
+                                        ? "closed"
+                                        : "its trouble is still measured, so it stays open until that ends or becomes usual; to stop its messages, acknowledge or silence it"));
+    }
+
+    /** The leader may change the alert meanwhile, which voids this change. */
+    private CompletableFuture<ControlView> markClosed(AlertRecord alert, String person, int attempts) {
+        AlertChange change = AlertChange.newBuilder()
+                .setExpectedRevision(alert.getRevision())
+                .setAfter(alert.toBuilder().setClosedBy(person))
+                .build();
+        return decisions
+                .decide(stamp -> Commands.withExtendedLimits(Commands.alerts(stamp, List.of(change))))
+                .thenCompose(view -> {
+                    AlertRecord after = view.open().get(alert.getId());
+                    if (after == null || after.hasClosedBy()) {
+                        return CompletableFuture.completedFuture(view);
+                    }
+                    if (attempts == 1) {
+                        throw new CallFailure(
+                                CallFailure.Kind.CONFLICT, "alert " + alert.getId() + " keeps changing", "try again");
+                    }
+                    return markClosed(after, person, attempts - 1);
+                });
     }
 
     CompletableFuture<AddSilenceReply> addSilence(AddSilenceRequest request) {

@@ -83,6 +83,7 @@ final class AlertEvents {
             return alert.getSummary();
         }
         String reason = alert.getResolveReason();
-        return "resolved" + (reason.isEmpty() ? "" : " (" + reason + ")") + ": " + alert.getSummary();
+        return (alert.getLapsed() ? "ended without a recovery" : "resolved")
+                + (reason.isEmpty() ? "" : " (" + reason + ")") + ": " + alert.getSummary();
     }
 }

@@ -26,6 +26,7 @@ import io.gossamer.proto.AlertState;
 import io.gossamer.proto.AlertsReply;
 import io.gossamer.proto.AlertsRequest;
 import io.gossamer.proto.ChangeReply;
+import io.gossamer.proto.CloseAlertRequest;
 import io.gossamer.proto.ExpireSilenceRequest;
 import io.gossamer.proto.MeshGrpc;
 import io.gossamer.proto.NodeRef;
@@ -82,6 +83,7 @@ public final class AlertService {
                 .get()
                 .thenApply(more -> rules().toBuilder().addAllRules(more).build()));
         rpcs.async(MeshGrpc.getAcknowledgeMethod(), Permission.OPERATE, (request, caller) -> acknowledge(request));
+        rpcs.async(MeshGrpc.getCloseAlertMethod(), Permission.OPERATE, (request, caller) -> close(request));
         rpcs.async(MeshGrpc.getAddNoteMethod(), Permission.OPERATE, (request, caller) -> notes.add(request));
         rpcs.async(MeshGrpc.getAddSilenceMethod(), Permission.OPERATE, (request, caller) -> addSilence(request));
         rpcs.async(MeshGrpc.getExpireSilenceMethod(), Permission.OPERATE, (request, caller) -> expireSilence(request));
@@ -171,21 +173,29 @@ public final class AlertService {
     }
 
     public CompletableFuture<ChangeReply> acknowledge(AcknowledgeRequest request) {
-        boolean isLocal = loop.parts().fallback().alerts().stream()
-                .anyMatch(alert -> alert.getId().equals(request.getAlertId()));
-        if (isLocal) {
+        requireReplicated(request.getAlertId(), "acknowledged");
+        return commands.acknowledge(request);
+    }
+
+    private CompletableFuture<ChangeReply> close(CloseAlertRequest request) {
+        requireReplicated(request.getAlertId(), "closed");
+        return commands.close(replication.control().view(), request);
+    }
+
+    private void requireReplicated(String id, String action) {
+        if (loop.parts().fallback().alerts().stream()
+                .anyMatch(alert -> alert.getId().equals(id))) {
             throw new CallFailure(
                     CallFailure.Kind.CONFLICT,
-                    "this alert was raised without a quorum and cannot be acknowledged",
+                    "this alert was raised without a quorum and cannot be " + action,
                     "it resolves automatically");
         }
-        if (replication.control().view().alert(request.getAlertId()).isEmpty()) {
+        if (replication.control().view().alert(id).isEmpty()) {
             throw new CallFailure(
                     CallFailure.Kind.NOT_FOUND,
-                    "no alert has the id '" + request.getAlertId() + "'",
+                    "no alert has the id '" + id + "'",
                     "`gossamer alerts ls --all` lists them");
         }
-        return commands.acknowledge(request);
     }
 
     public CompletableFuture<AddSilenceReply> addSilence(AddSilenceRequest request) {

@@ -79,7 +79,11 @@ final class AlertViews {
                 .setInhibited(!record.getInhibitedBy().isEmpty())
                 .setInhibitedBy(record.getInhibitedBy())
                 .setCauseId(record.getCauseId())
-                .setResolveReason(record.getResolveReason());
+                .setResolveReason(record.getResolveReason())
+                .setLapsed(record.getLapsed());
+        if (record.hasUnjudgedSince() && !record.hasResolvedAt()) {
+            alert.setUnconfirmedSince(timestamp(record.getUnjudgedSince()));
+        }
         if (record.hasFiringAt()) {
             long pendingNanos =
                     record.getFiringAt().getStateNanos() - record.getPendingAt().getStateNanos();

@@ -13,6 +13,7 @@ import io.gossamer.notify.Digest;
 import io.gossamer.notify.LogNotifier;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.WebhookNotifier;
+import io.gossamer.notify.monitoring.ZabbixNotifier;
 import io.gossamer.notify.receiver.InertNotifier;
 import io.gossamer.notify.receiver.PluginNotifier;
 import io.gossamer.notify.receiver.ReceiverContext;
@@ -87,11 +88,11 @@ public final class ReceiverSet implements AutoCloseable {
         Notifier notifier = settings.type().factory().create(settings, context);
         if (NotificationConfig.takesAlerts(settings) && !(notifier instanceof InertNotifier)) {
             // An alert that joins an open PagerDuty incident pages nobody, so grouping there is left to the user.
-            List<String> by = notifier instanceof PagerDutyNotifier ? Grouping.EACH_ALERT : defaults.by();
-            Grouping grouping = new Grouping(
-                    by, defaults.groupWait(), defaults.groupInterval(), defaults.repeatInterval(), defaults.prompt());
-            destinations.add(
-                    new Routing.Destination(Route.catchAll(settings.name(), grouping), notifier.sendsResolved()));
+            Grouping grouping = notifier instanceof PagerDutyNotifier ? defaults.perAlert() : defaults;
+            // Zabbix would open another problem at each repeat.
+            boolean repeats = !(notifier instanceof ZabbixNotifier);
+            destinations.add(new Routing.Destination(
+                    Route.catchAll(settings.name(), grouping), notifier.sendsResolved(), repeats));
             channels.add(new Dispatcher.Channel(notifier, settings.rateLimit()));
             addresses.put(settings.name(), settings.destination());
         }

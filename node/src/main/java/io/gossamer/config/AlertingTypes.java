@@ -130,10 +130,15 @@ final class AlertingTypes {
                     throw new WrongValueException(raw, "has no url");
                 }
                 Url url = Scalars.url().read(given);
+                Map<String, String> headers =
+                        optional(fields, "headers", HEADERS).orElse(Map.of());
+                if (headers.values().stream().anyMatch(HttpHeaders::isTemplate)) {
+                    throw new WrongValueException(fields.get("headers").place(), "headers", HttpHeaders.NO_TEMPLATES);
+                }
                 return new Webhook(
                         optional(fields, "name", NAME).orElse(defaultName(given, url)),
                         url.withCredentials(),
-                        optional(fields, "headers", HEADERS).orElse(Map.of()),
+                        headers,
                         optional(fields, "timeout", TIMEOUT).orElse(WEBHOOK_TIMEOUT),
                         optional(fields, "send_resolved", Scalars.toggle()).orElse(true));
             }

@@ -4,7 +4,7 @@ package io.gossamer.detect;
  * What a picture says of an alert that is open and that nobody detects now. {@link Blind} is not {@link Cleared}: the alert
  * stays as it is.
  */
-public sealed interface Verdict permits Verdict.Cleared, Verdict.Blind {
+public sealed interface Verdict permits Verdict.Cleared, Verdict.Blind, Verdict.Lapsed {
 
     /** Fresh evidence says that the trouble is over; the reason goes into the alert: returned, left, recovered … */
     record Cleared(String reason, boolean forGood, long clearForNanos) implements Verdict {
@@ -19,6 +19,16 @@ public sealed interface Verdict permits Verdict.Cleared, Verdict.Blind {
     }
 
     record Blind() implements Verdict {}
+
+    /**
+     * No recovery was measured, and none is to be expected: the subject is no longer measured, or its trouble has become usual. That ends
+     * a warning. For an alert that {@link Lapses} keeps open, it is the same as {@link Blind}.
+     */
+    record Lapsed(String reason) implements Verdict {}
+
+    static Verdict lapsed(String reason) {
+        return new Lapsed(reason);
+    }
 
     static Verdict cleared(String reason) {
         return new Cleared(reason, false);

@@ -1,6 +1,9 @@
 package io.gossamer.services;
 
 import com.google.protobuf.CodedOutputStream;
+import io.gossamer.control.ControlView;
+import io.gossamer.detect.Lapses;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CallBaselines;
 import io.gossamer.proto.CallWindow;
 import io.gossamer.proto.ServiceBaseline;
@@ -37,6 +40,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Counts every request that this node has a span or an access log line of, and reports the counts of the last window. Thread-safe. */
@@ -84,6 +88,7 @@ public final class RequestCounter {
     private final Processes processes;
     private final SampledPrograms programs = new SampledPrograms();
     private final CallJudge judge;
+    private volatile Set<String> awaitingRecovery = Set.of();
     private final CallCounter calls;
     private final long stepMillis;
     private final long intervalMillis;
@@ -219,6 +224,15 @@ public final class RequestCounter {
     public synchronized void addSockets(SocketSample sample) {
         programs.add(sample);
         judge.addSockets(sample);
+    }
+
+    /** Takes note of the alerts that only a recovery may end. The trouble of their services and calls does not become usual. */
+    public void useAlerts(ControlView view) {
+        Set<String> keys =
+                Lapses.awaitingRecovery(view).map(AlertRecord::getKey).collect(Collectors.toSet());
+        awaitingRecovery = keys;
+        judge.awaitRecovery(
+                name -> !keys.isEmpty() && keys.contains(ServiceId.of(name).key()));
     }
 
     /** See {@link CallJudge#useCrashes}. */
@@ -433,7 +447,11 @@ public final class RequestCounter {
         for (ServiceCounter service : List.copyOf(services.values())) {
             if (unixMillis - service.seenUnixMillis > UNUSED_MILLIS_MAX) {
                 forget(service.id);
-            } else if (service.endInterval(config.get().thresholds(service.id.name()), nowMillis, unixMillis)) {
+            } else if (service.endInterval(
+                    config.get().thresholds(service.id.name()),
+                    !awaitingRecovery.contains(service.id.key()),
+                    nowMillis,
+                    unixMillis)) {
                 adopted.add(service.id);
             }
         }

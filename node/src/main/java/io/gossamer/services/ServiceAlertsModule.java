@@ -18,7 +18,6 @@ import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.model.NodeId;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.proto.CallWindow;
-import io.gossamer.proto.RaftSummary;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthGrpc;
 import io.gossamer.proto.ServiceHealthReport;
@@ -85,7 +84,7 @@ public final class ServiceAlertsModule implements NodeModule {
     /** Counting thread only. */
     private long reportDueNanos;
 
-    private String reportedTo = "";
+    private Optional<NodeId> reportedTo = Optional.empty();
 
     /** Calls that ended before this have been checked against the links. Reading thread only. */
     private long checkedNanos;
@@ -238,6 +237,7 @@ public final class ServiceAlertsModule implements NodeModule {
     }
 
     private void countAndEvaluate() {
+        counter.useAlerts(replication.control().view());
         Optional<TraceStore> store = store();
         if (store.isPresent() || counter.hasCalls()) {
             report(store);
@@ -259,13 +259,11 @@ public final class ServiceAlertsModule implements NodeModule {
                 counter.step(store.filter(open -> open.shortage().isEmpty() && !open.hasFailed())
                                 .isPresent()
                         && !telemetry.isShedding());
-        RaftSummary raft = replication.raft().getSummary();
+        Optional<NodeId> recipient = replication.alertingNode();
         long now = context.clock().monotonicNanos();
-        if (counts.urgent()
-                || now - reportDueNanos >= 0
-                || !raft.getLeader().getId().equals(reportedTo)) {
+        if (counts.urgent() || now - reportDueNanos >= 0 || !recipient.equals(reportedTo)) {
             reportDueNanos = now + interval.minus(step.dividedBy(4)).toNanos();
-            reportedTo = raft.getLeader().getId();
+            reportedTo = recipient;
             ServiceHealthReport report = counts.counts()
                     .get()
                     .setNode(ByteString.copyFrom(context.self().bytes()))
@@ -273,7 +271,7 @@ public final class ServiceAlertsModule implements NodeModule {
                     .addAllImpacts(impacts)
                     .build();
             if (report.getRequestsCount() + report.getImpactsCount() + report.getCallsCount() > 0) {
-                send(report);
+                recipient.ifPresent(node -> send(node, report));
             }
         }
         counts.adopted().forEach(service -> context.events()
@@ -335,12 +333,11 @@ public final class ServiceAlertsModule implements NodeModule {
 
     @SuppressWarnings(
             "FutureReturnValueIgnored") // The fan-out counts failures, and the next report replaces a lost one.
-    private void send(ServiceHealthReport report) {
-        RaftSummary raft = replication.raft().getSummary();
-        if (raft.hasLeader() && membership.directory().isSelf(raft.getLeader())) {
+    private void send(NodeId recipient, ServiceHealthReport report) {
+        if (recipient.equals(context.self())) {
             receive(report);
-        } else if (raft.hasLeader()) {
-            toLeader.sendToVoter(raft.getLeader(), report);
+        } else {
+            toLeader.sendToVoter(membership.directory().ref(recipient), report);
         }
     }
 

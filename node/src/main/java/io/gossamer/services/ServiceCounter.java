@@ -484,9 +484,9 @@ final class ServiceCounter implements ShareEvidence.Counts {
     }
 
     /** Ends an interval. Returns true if trouble has lasted so long that it is now the usual level. */
-    boolean endInterval(ServiceAlertConfig.Thresholds thresholds, long nowMillis, long unixMillis) {
+    boolean endInterval(ServiceAlertConfig.Thresholds thresholds, boolean mayAdopt, long nowMillis, long unixMillis) {
         long now = Math.floorDiv(nowMillis, stepMillis);
-        if (traffic.endInterval(nowMillis, unixMillis)) {
+        if (traffic.endInterval(mayAdopt, nowMillis, unixMillis)) {
             adoptedStep = now;
             return true;
         }
@@ -507,7 +507,8 @@ final class ServiceCounter implements ShareEvidence.Counts {
         }
         troubledSinceUnixMillis = troubledSinceUnixMillis == 0 ? unixMillis : troubledSinceUnixMillis;
         // Failures above their limit, and a latency that the user has set, are never usual.
-        if (unixMillis - troubledSinceUnixMillis < SymptomLimits.ADOPTION_MILLIS
+        if (!mayAdopt
+                || unixMillis - troubledSinceUnixMillis < SymptomLimits.ADOPTION_MILLIS
                 || !isTroubled(nowMillis)
                 || isOverLimit(Defect.FAILED, slots, thresholds)
                 || isOverLimit(Defect.FAILED, steps, thresholds)

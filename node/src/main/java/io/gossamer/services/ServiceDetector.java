@@ -109,7 +109,7 @@ final class ServiceDetector implements Detector {
             return Verdict.over("the service was retired");
         }
         if (assessment instanceof Assessment.Adopted) {
-            return Verdict.over("it did not recover; after a day, this level was adopted as usual");
+            return Verdict.lapsed("the trouble goes on; after a day, this level was adopted as usual");
         }
         if (assessment instanceof Assessment.Healthy healthy
                 && open.filter(AlertRecord::hasClearSince).isEmpty()) {
@@ -129,7 +129,7 @@ final class ServiceDetector implements Detector {
                 .isPresent()) {
             return Verdict.cleared(recovered);
         }
-        // Silence is not recovery, but a service that was removed must not alert forever.
+        // Silence is not recovery, but a warning about a service that was removed must not last forever.
         boolean abandoned = open.filter(alert -> alert.hasUnjudgedSince()
                         && picture.wallUnixMillis() - alert.getUnjudgedSince().getWallUnixMillis()
                                 > SILENT_MAX.toMillis())
@@ -137,7 +137,7 @@ final class ServiceDetector implements Detector {
         if (!abandoned || assessment instanceof Assessment.Recovering) {
             return Verdict.blind();
         }
-        return Verdict.over(
+        return Verdict.lapsed(
                 assessment instanceof Assessment.Borderline
                         ? "just under its threshold for an hour"
                         : "too few requests for an hour");

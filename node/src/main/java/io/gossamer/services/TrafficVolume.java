@@ -186,7 +186,7 @@ final class TrafficVolume {
     }
 
     /** Returns true if a collapse has lasted so long that it is now the usual level. */
-    boolean endInterval(long nowMillis, long unixMillis) {
+    boolean endInterval(boolean mayAdopt, long nowMillis, long unixMillis) {
         if (!started) {
             return false;
         }
@@ -207,7 +207,7 @@ final class TrafficVolume {
                             + requests * Math.log(HIGH_SHARE / LOW_SHARE)
                             - (HIGH_SHARE - LOW_SHARE) * expected);
         }
-        boolean adopted = requests > 0 && nowMillis - drop.startMillis >= SymptomLimits.ADOPTION_MILLIS;
+        boolean adopted = mayAdopt && requests > 0 && nowMillis - drop.startMillis >= SymptomLimits.ADOPTION_MILLIS;
         if (drop.recoveryNats >= NATS / 2) {
             endDrop(drop, nowMillis, unixMillis);
             return false;

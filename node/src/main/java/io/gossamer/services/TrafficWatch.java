@@ -164,9 +164,9 @@ final class TrafficWatch {
     }
 
     /** Returns true if a collapse has lasted so long that it is now the usual level. */
-    boolean endInterval(long nowMillis, long unixMillis) {
+    boolean endInterval(boolean mayAdopt, long nowMillis, long unixMillis) {
         senders.values().removeIf(sender -> servedMillis - sender.seenMillis > intervalMillis);
-        return volume.endInterval(nowMillis, unixMillis);
+        return volume.endInterval(mayAdopt, nowMillis, unixMillis);
     }
 
     /** The current silence, if requests were expected during it. */

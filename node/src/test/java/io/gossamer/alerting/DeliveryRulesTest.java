@@ -355,4 +355,56 @@ class DeliveryRulesTest {
                 .singleElement()
                 .matches(alert -> !alert.getInhibitedBy().isEmpty());
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "{repeat_interval: 1h}|2",
+                "{receiver: p}|2",
+                "{receiver: log, routes: [{matchers: [severity=critical], receiver: p}]}|2",
+                "{receiver: a, escalate: [{after: 1s, receiver: p}]}|2",
+                "{receiver: p, group_by: [rule]}|1",
+                "{receiver: log, group_by: [rule], routes: [{receiver: p}]}|1"
+            })
+    void eachAlertHasItsOwnPagerDutyKeyUnlessARouteGroupsThem(String route, int keys) throws Exception {
+        NotificationWorld world = new NotificationWorld(
+                "receivers", "[{name: a, type: plugin}, {name: p, type: pagerduty, routing_key: k}]", "route", route);
+        world.fire("x");
+        world.runUntil(20);
+        world.fire("y");
+        world.runUntil(80);
+
+        assertThat(world.messages.get("p")).hasSize(2);
+        assertThat(world.messages.get("p").stream()
+                        .map(message -> message.groups().get(0).key())
+                        .distinct())
+                .hasSize(keys);
+    }
+
+    @Test
+    void zabbixIsSentNoRepeat() throws Exception {
+        NotificationWorld world = new NotificationWorld(
+                "receivers",
+                "[{name: a, type: plugin}, {name: z, type: zabbix, server: localhost}]",
+                "route",
+                "{repeat_interval: 1m}");
+        world.fire("x");
+        world.runUntil(200);
+
+        assertThat(world.messages.get("a")).hasSizeGreaterThan(2);
+        assertThat(world.messages.get("z")).hasSize(1);
+    }
+
+    @Test
+    void anAbsentServiceIsRepeatedLikeAnyPage() throws Exception {
+        NotificationWorld world = new NotificationWorld("route", "{receiver: a, repeat_interval: 1m}");
+        world.rule = "service_absent";
+        world.failOver();
+        world.fire("shop");
+        world.runUntil(100);
+
+        assertThat(world.transcript)
+                .containsExactly("5 a [FIRING] service_absent: shop", "65 a [FIRING] service_absent: shop");
+    }
 }

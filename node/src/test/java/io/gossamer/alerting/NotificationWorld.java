@@ -64,6 +64,11 @@ final class NotificationWorld implements Detector {
     /** One line per attempt: second, receiver and title. */
     String rule = "fault";
 
+    String severity = "critical";
+
+    /** Of a fault that is no longer detected. */
+    Verdict verdict = Verdict.over("fixed");
+
     final List<String> transcript = new ArrayList<>();
 
     /** Which outcomes reach the log. */
@@ -201,7 +206,7 @@ final class NotificationWorld implements Detector {
 
     @Override
     public RuleDefinition definition() {
-        return new RuleDefinition("critical", Duration.ZERO, Duration.ZERO, Map.of(), "");
+        return new RuleDefinition(severity, Duration.ZERO, Duration.ZERO, Map.of(), "");
     }
 
     @Override
@@ -215,7 +220,7 @@ final class NotificationWorld implements Detector {
 
     @Override
     public Verdict judge(MeshPicture picture, String key) {
-        return Verdict.over("fixed");
+        return verdict;
     }
 
     private final class Recorder implements Notifier {

@@ -1255,4 +1255,13 @@ class CallSymptomsTest {
                 .run(60, each -> each.pair("worker", "db").calls(20, 60));
         assertThat(system.summaries()).singleElement().asString().contains("to db are slow");
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void slowCallsBecomeUsualAfterADayUnlessTheyHavePaged(boolean paged) throws ConfigException {
+        CalledSystem system = after(0, QUERIES);
+        system.counter.useAlerts(Services.pagedFor(paged ? "db" : "other"));
+        system.run(25 * 3600, slow -> slow.pair("worker", "db").calls(4, 900).open(4, 0));
+        assertThat(system.ripe()).hasSize(paged ? 1 : 0);
+    }
 }

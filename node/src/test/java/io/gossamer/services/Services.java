@@ -2,10 +2,20 @@ package io.gossamer.services;
 
 import io.gossamer.config.ConfigException;
 import io.gossamer.config.ConfigLoader;
+import io.gossamer.control.Commands;
+import io.gossamer.control.ControlLimits;
+import io.gossamer.control.ControlState;
+import io.gossamer.control.ControlView;
 import io.gossamer.model.NodeId;
+import io.gossamer.model.Tally;
+import io.gossamer.proto.AlertChange;
+import io.gossamer.proto.AlertPhase;
+import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Silence;
+import io.gossamer.proto.StateStamp;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
@@ -142,5 +152,25 @@ final class Services {
 
     Assessment assessment(ServiceRule rule) {
         return monitor.assessment(rule, ServiceId.of("shop").key());
+    }
+
+    /** A replicated state with one critical alert about this service, which has been sent. */
+    static ControlView pagedFor(String service) {
+        AlertRecord alert = AlertRecord.newBuilder()
+                .setId("1")
+                .setRule("service_latency")
+                .setKey(ServiceId.of(service).key())
+                .setSeverity("critical")
+                .setPhase(AlertPhase.PHASE_FIRING)
+                .addNotifications(NotificationRecord.newBuilder().setReceiver("pager"))
+                .build();
+        ControlState state = new ControlState(ControlLimits.SHIPPED, new Tally("control"));
+        state.apply(
+                1,
+                Commands.alerts(
+                                StateStamp.getDefaultInstance(),
+                                List.of(AlertChange.newBuilder().setAfter(alert).build()))
+                        .toByteArray());
+        return state.view();
     }
 }

@@ -182,6 +182,16 @@ class SymptomsTest {
     }
 
     @Test
+    void theSlownessOfACriticalPageIsNotAdopted() throws Exception {
+        start(1, Map.of("tracing.alerts.interval", "1m"));
+        services.nodes.forEach(node -> node.useAlerts(Services.pagedFor("shop")));
+        users.millis = 500;
+        services.run(24 * 3600 + 300);
+        assertThat(services.adopted).isEmpty();
+        assertThat(services.assessment(ServiceRule.LATENCY)).isInstanceOf(Assessment.Troubled.class);
+    }
+
+    @Test
     void refusingEveryoneIsAFailureButRefusingAScannerIsNot() throws Exception {
         start(6);
         services.add(30).status = 404;

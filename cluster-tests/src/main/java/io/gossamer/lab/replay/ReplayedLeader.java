@@ -121,7 +121,8 @@ final class ReplayedLeader {
                         .toList(),
                 List.of(),
                 grouping.repeatInterval(),
-                new Routing(List.of(new Routing.Destination(Route.catchAll(RECEIVER, grouping), true)), List.of()),
+                new Routing(
+                        List.of(new Routing.Destination(Route.catchAll(RECEIVER, grouping), true, true)), List.of()),
                 stateTime);
     }
 

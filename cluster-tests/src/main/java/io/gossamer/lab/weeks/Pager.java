@@ -11,6 +11,7 @@ import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
+import io.gossamer.control.ControlView;
 import io.gossamer.control.StateTime;
 import io.gossamer.diagnosis.DiagnosisConfig;
 import io.gossamer.diagnosis.explain.Explanation;
@@ -83,7 +84,7 @@ final class Pager implements CauseDetector.Analyst {
                 AlertRules.shipped(Duration.ofMinutes(5)).with(registry),
                 List.of(),
                 grouping.repeatInterval(),
-                new Routing(List.of(new Routing.Destination(Route.catchAll("ops", grouping), false)), List.of()),
+                new Routing(List.of(new Routing.Destination(Route.catchAll("ops", grouping), false, true)), List.of()),
                 stateTime);
         NodeProfile profile = new NodeProfile(
                 "n1",
@@ -119,6 +120,10 @@ final class Pager implements CauseDetector.Analyst {
     @Override
     public Findings findings() {
         return findings;
+    }
+
+    ControlView view() {
+        return state.view();
     }
 
     boolean hasOpenAlerts() {

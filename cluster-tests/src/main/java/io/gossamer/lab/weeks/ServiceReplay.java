@@ -89,6 +89,7 @@ final class ServiceReplay implements Clock {
     }
 
     private void step(boolean eager) {
+        counter.useAlerts(pager.view());
         RequestCounter.Report report = counter.step(true);
         boolean open = pager.hasOpenAlerts();
         if (open && !eager && second % 20 != 0 && pager.isSettled()) {

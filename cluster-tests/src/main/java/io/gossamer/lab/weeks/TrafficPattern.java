@@ -87,8 +87,8 @@ record TrafficPattern(String name, int seconds, String right, Predicate<ServiceR
                 new TrafficPattern(
                         "removed",
                         length,
-                        "one page and no reminder",
-                        replay -> replay.pager.sent.size() == 1,
+                        "one page, and reminders",
+                        replay -> replay.pages().size() == 1 && replay.pager.sent.size() > 1,
                         rate(second -> second < 6 * HOUR ? 2 : 0)));
     }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.bench.notify.HttpSink;
+import io.gossamer.proto.AlertsRequest;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -47,6 +48,12 @@ class DeliveryFailureIT {
             assertThat(NODE.cli(2, "status", "--nagios"))
                     .startsWith("GOSSAMER CRITICAL - n1 is unreachable | nodes_alive=1;")
                     .hasLineCount(1);
+            String id = NODE.daemon.api().alerts(AlertsRequest.getDefaultInstance()).getAlertsList().stream()
+                    .filter(alert -> alert.getSubject().equals("n1"))
+                    .findFirst()
+                    .orElseThrow()
+                    .getId();
+            assertThat(NODE.cli(0, "alerts", "close", id)).contains("still measured");
             assertThat(NODE.cli(0, "alerts", "silence", "node=N1", "--for", "1h"))
                     .contains("matches no known node (did you mean 'n1'?)");
             assertThat(NODE.cli(0, "alerts", "silence", "node=~n.*", "severity=Critical", "--for", "1h"))

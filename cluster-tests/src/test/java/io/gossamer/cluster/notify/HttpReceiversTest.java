@@ -4,6 +4,7 @@ import static io.gossamer.cluster.notify.ConfiguredReceiver.DELIVERED;
 import static io.gossamer.cluster.notify.ConfiguredReceiver.alert;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gossamer.bench.notify.HttpSink;
@@ -16,6 +17,7 @@ import io.gossamer.notify.NotifyDriver;
 import io.gossamer.notify.template.JsonValues;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Url;
+import jakarta.mail.internet.MimeUtility;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URLDecoder;
@@ -212,5 +214,54 @@ class HttpReceiversTest {
         assertThat(sink.accepted("/"))
                 .extracting(request -> request.uri().getPath())
                 .containsExactly("/222", "/111");
+    }
+
+    @Test
+    void aTestOfPagerDutyResolvesItself() throws Exception {
+        Message firing = Message.of(alert("firing", "db1"));
+        try (Notifier notifier = HostedService.PAGERDUTY.at(sink)) {
+            assertThat(notifier.sendGroup(new Message(
+                                    "k", Message.Kind.TEST, firing.sender(), firing.groups(), List.of(), List.of()))
+                            .join())
+                    .isEqualTo(DELIVERED);
+        }
+        assertThat(sink.accepted("/"))
+                .extracting(request -> request.json().get("event_action").getAsString())
+                .containsExactly("trigger", "resolve");
+        assertThat(sink.accepted("/").stream()
+                        .map(request -> request.json().get("dedup_key"))
+                        .distinct())
+                .hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'',?wait=true", "?thread_id=7,?thread_id=7&wait=true", "?wait=false,?wait=true"})
+    void discordIsAskedToConfirm(String query, String sent) throws Exception {
+        ConfiguredReceiver.send("type: discord, url: '" + sink.url() + "/hook" + query + "'");
+        assertThat(sink.accepted("/hook").get(0).uri().toString()).isEqualTo("/hook" + sent);
+    }
+
+    @Test
+    void aWebhookFillsInItsHeadersWithOneLineEach() throws Exception {
+        try (Notifier notifier = ConfiguredReceiver.of(
+                "type: webhook, url: '" + sink.url() + "', headers: {Title: '{{title}}', Key: 'a{b}'}")) {
+            for (String subject : List.of("db1", "db1\r\nInjected: yes", "東")) {
+                assertThat(notifier.send(alert("firing", subject)).join()).isEqualTo(DELIVERED);
+            }
+        }
+        List<HttpSink.Received> requests = sink.accepted("/");
+        assertThat(requests.get(0).headers().getFirst("Title")).isEqualTo("[FIRING] node_unreachable: db1");
+        assertThat(requests.get(0).headers().getFirst("Key")).isEqualTo("a{b}");
+        assertThat(requests.get(1).headers().getFirst("Injected")).isNull();
+        assertThat(MimeUtility.decodeText(requests.get(2).headers().getFirst("Title")))
+                .isEqualTo("[FIRING] node_unreachable: 東");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"slack,title,only a receiver of the type webhook", "webhook,titel,unknown variable 'titel'"})
+    void aHeaderThatCannotBeFilledInIsRefused(String type, String variable, String error) {
+        assertThatThrownBy(() -> ConfiguredReceiver.of(
+                        "type: %s, url: '%s', headers: {Title: '{{%s}}'}".formatted(type, sink.url(), variable)))
+                .hasMessageContaining(error);
     }
 }

@@ -192,7 +192,7 @@ final class VirtualLabTest {
                 SITES + "set analysis.adopt_after=3m\nallow zone1<->zone2 delay\ndelay zone1<->zone2 25ms\nwait 6m");
         assertThat(lab.resolvedAlerts())
                 .extracting(AlertRecord::getResolveReason)
-                .containsExactly("the new level is now the baseline");
+                .containsExactly("the delay goes on, and its level is now the baseline");
     }
 
     /** Scheduling delay that comes and goes: microseconds with kernel timestamps, milliseconds without. */

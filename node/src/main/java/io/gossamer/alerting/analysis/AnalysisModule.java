@@ -15,6 +15,7 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.detect.Detector;
+import io.gossamer.detect.Lapses;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.locate.Localiser;
 import io.gossamer.model.Member;
@@ -64,6 +65,7 @@ public final class AnalysisModule implements NodeModule {
     private final ThreadPoolExecutor thread;
     private volatile SeriesSettings settings = SeriesSettings.DEFAULT;
     private volatile List<String> pluginProblems = List.of();
+    private volatile boolean delayAwaitsRecovery;
     private volatile boolean started;
     private volatile boolean tracing;
     private int secondsSinceTrace;
@@ -84,7 +86,9 @@ public final class AnalysisModule implements NodeModule {
         this.targets = targets;
         this.detectors = detectors;
         this.analyzer = new NodeAnalyzer(
-                () -> settings, context.config().section(AnalysisConfig.SECTION).anomalyScores(), this::publish);
+                this::seriesSettings,
+                context.config().section(AnalysisConfig.SECTION).anomalyScores(),
+                this::publish);
         this.file = new AnalysisFile(context.dataDirectory());
         this.thread = new ThreadPoolExecutor(
                 1,
@@ -160,6 +164,13 @@ public final class AnalysisModule implements NodeModule {
                         () -> thread.execute(() -> links.shipper()
                                 .shipFindings(
                                         analyzer.targetFindings(context.clock().wallMillis()))));
+        context.scheduler()
+                .every(
+                        Duration.ofSeconds(5),
+                        "critical delays",
+                        () -> delayAwaitsRecovery = Lapses.awaitingRecovery(control())
+                                .anyMatch(alert -> alert.getRule().equals(Rules.LATENCY_CHANGE)
+                                        || alert.getRule().equals(Rules.TARGET_LATENCY)));
         context.scheduler().every(Duration.ofMinutes(5), "saving baselines", this::save);
     }
 
@@ -193,6 +204,11 @@ public final class AnalysisModule implements NodeModule {
             settings = new SeriesSettings(
                     section.adoptAfter(), threshold.parameter("factor"), threshold.parameter("floor_seconds"));
         };
+    }
+
+    /** Which links an alert stands for is known only to the voters, so a critical delay keeps every baseline from moving up to its level. */
+    private SeriesSettings seriesSettings() {
+        return delayAwaitsRecovery ? settings.withoutAdoption() : settings;
     }
 
     /** In a large mesh only the {@link Witnesses} report healthy links and flows; the others report only their excursions. */

@@ -128,6 +128,7 @@ final class RouteSchema {
         }
         return new Grouping(
                 by,
+                inherited.byIsSet() || values.isSet(GROUP_BY),
                 values.find(GROUP_WAIT).orElse(inherited.groupWait()),
                 values.find(GROUP_INTERVAL).orElse(inherited.groupInterval()),
                 values.find(REPEAT_INTERVAL).orElse(inherited.repeatInterval()),

@@ -11,6 +11,7 @@ import io.gossamer.proto.EvidenceRecord;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.StateMoment;
 import io.gossamer.text.Escape;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -22,6 +23,9 @@ final class Notifications {
     static final int VERSION = 1;
 
     private static final int SERVICES_NAMED_MAX = 4;
+
+    /** A reminder of trouble that has not been seen for this long says so. */
+    private static final long UNCONFIRMED_NANOS = Duration.ofMinutes(10).toNanos();
 
     private Notifications() {}
 
@@ -46,7 +50,10 @@ final class Notifications {
                 .setSender(sender)
                 .setSequence(record.getSequence());
         if (resolved) {
-            notification.setEndsAt(instant(alert.getResolvedAt())).setResolveReason(alert.getResolveReason());
+            notification
+                    .setEndsAt(instant(alert.getResolvedAt()))
+                    .setResolveReason(alert.getResolveReason())
+                    .setLapsed(alert.getLapsed());
         }
         List<String> late = Announcements.news(alert, record);
         if (!late.isEmpty()) {
@@ -58,6 +65,15 @@ final class Notifications {
                                     ? summary(alert).replaceFirst("\\.$", "") + "; " + victims
                                     : (Announcements.isFresh(alert, record) ? "Now " : "Also, ") + victims + ". "
                                             + summary(alert));
+        }
+        if (!resolved
+                && alert.hasUnjudgedSince()
+                && record.getQueuedAt().getStateNanos()
+                                - alert.getUnjudgedSince().getStateNanos()
+                        >= UNCONFIRMED_NANOS) {
+            notification.setSummary(notification.getSummary().replaceFirst("\\.$", "") + "; last seen at "
+                    + Instant.ofEpochSecond(alert.getUnjudgedSince().getWallUnixMillis() / 1_000)
+                    + ", and no recovery has been measured since");
         }
         if (!alert.hasAcknowledged()) {
             notification.addAllEscalatedFrom(record.getEscalatedFromList());

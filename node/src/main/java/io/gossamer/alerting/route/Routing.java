@@ -26,7 +26,7 @@ public final class Routing {
     private final Map<String, Route> byId = new HashMap<>();
 
     /** A receiver of alerts, with the route that applies where no tree is configured. */
-    public record Destination(Route catchAll, boolean sendResolved) {}
+    public record Destination(Route catchAll, boolean sendResolved, boolean repeats) {}
 
     /** Without {@code roots}, every receiver gets every alert. */
     public Routing(List<Destination> destinations, List<Route> roots) {
@@ -76,6 +76,19 @@ public final class Routing {
     public boolean sendsResolved(String receiver) {
         Destination destination = destinations.get(receiver);
         return destination == null || destination.sendResolved();
+    }
+
+    /** Whether a known receiver is reminded of an alert that it has been sent. */
+    public boolean repeats(String receiver) {
+        return Objects.requireNonNull(destinations.get(receiver)).repeats();
+    }
+
+    /** The labels that identify an alert's group for a known receiver: those of the route, or else the receiver's default. */
+    public Map<String, String> groupLabels(Route route, String receiver, Map<String, String> alertLabels) {
+        Route deciding = route.grouping().byIsSet()
+                ? route
+                : Objects.requireNonNull(destinations.get(receiver)).catchAll();
+        return deciding.grouping().labels(alertLabels);
     }
 
     /** The routes that the tree selects. One to the receiver {@code log} notifies nobody. */

@@ -33,7 +33,9 @@ import io.gossamer.detect.shared.SharedLossDetector;
 import io.gossamer.detect.shared.SharedRttDetector;
 import io.gossamer.detect.target.CertificateDetector;
 import io.gossamer.detect.target.TargetDetector;
+import io.gossamer.model.Finding;
 import io.gossamer.proto.RuleRecord;
+import io.gossamer.text.Severities;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -114,6 +116,19 @@ public final class AlertRules {
         byName = Collections.unmodifiableSortedMap(all);
         return contributions.stream()
                 .map(DetectorRegistry.Contribution::detector)
+                .toList();
+    }
+
+    /** The critical trouble that the rules about hosts and services find in the reports which this node holds. */
+    public List<Finding> criticalReported(MeshPicture picture) {
+        return registry.contributions().stream()
+                .filter(each -> each.source().equals("host") || each.source().equals("tracing"))
+                .flatMap(each -> each.detector().detect(picture).stream()
+                        .filter(Detection::ripe)
+                        .filter(found -> Severities.max(
+                                        each.rule().severity(), found.details().getSeverity())
+                                .equals("critical")))
+                .map(Detection::finding)
                 .toList();
     }
 

@@ -12,6 +12,7 @@ import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
+import io.gossamer.detect.Lapses;
 import io.gossamer.detect.LostNodes;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
@@ -43,8 +44,8 @@ import java.util.stream.Stream;
  *             detected                ripe for `for`, not muted links         cleared for `keep_firing_for`
  *  (inactive) ────────► pending ─────────────────────────────────► firing ─────────────────────────────────► resolved
  *                          │ cleared, or blind for a minute           │ blind: stays as it is. A link of which nothing
- *                          ▼                                          │ was heard for ten minutes resolves as
- *                      (inactive)                                     ▼ "no longer measured", a path after an hour; a node never does.
+ *                          ▼                                          │ was heard for ten minutes lapses, and a path after
+ *                      (inactive)                                     ▼ an hour, if {@link Lapses} allows it; a node never does.
  * </pre>
  *
  * No memory of its own: every timer is a moment in the record, so a new leader goes on where the old one stopped.
@@ -112,7 +113,7 @@ final class AlertBook {
             BiFunction<String, String, Verdict> judge,
             BiFunction<String, String, Optional<Relation>> relations,
             StateMoment now) {
-        outbox.prepare(view);
+        outbox.prepare(view, limits.outboxMax());
         outbox.prepareInhibition(view, (rule, key) -> inhibitor(relations.apply(rule, key)), now);
         IncidentRecords incidents = new IncidentRecords(plan, view, now);
         PagingRound round = new PagingRound(incidents, outbox, true);
@@ -126,7 +127,7 @@ final class AlertBook {
             Detection detection = detected.remove(trouble(before.getRule(), before.getKey()));
             Optional<Relation> relation = relations.apply(before.getRule(), before.getKey());
             Optional<AlertRecord> after = detection == null
-                    ? withoutDetection(before, judge.apply(before.getRule(), before.getKey()), now)
+                    ? withoutDetection(view, before, judge.apply(before.getRule(), before.getKey()), now)
                     : Optional.of(withDetection(before, detection, inhibitor(relation), linksMayFire > 0, incidents));
             linksMayFire -= after.filter(alert -> isNewlyFiring(before, alert)).isPresent() ? 1 : 0;
             if (after.isPresent()) {
@@ -288,7 +289,8 @@ final class AlertBook {
     }
 
     /** Empty: a pending alert goes without a trace. */
-    private Optional<AlertRecord> withoutDetection(AlertRecord before, Verdict verdict, StateMoment now) {
+    private Optional<AlertRecord> withoutDetection(
+            ControlView view, AlertRecord before, Verdict verdict, StateMoment now) {
         boolean pending = before.getPhase() == AlertPhase.PHASE_PENDING;
         if (verdict instanceof Verdict.Cleared cleared) {
             return pending ? Optional.empty() : Optional.of(cleared(before, cleared, now));
@@ -299,11 +301,20 @@ final class AlertBook {
         }
         long blindNanos = now.getStateNanos() - after.getUnjudgedSince().getStateNanos();
         if (pending) {
-            return blindNanos >= PENDING_BLIND_NANOS ? Optional.empty() : Optional.of(after.build());
+            return blindNanos >= PENDING_BLIND_NANOS || verdict instanceof Verdict.Lapsed
+                    ? Optional.empty()
+                    : Optional.of(after.build());
         }
         boolean forgetful = Inhibition.isLinkRule(before.getRule()) && blindNanos >= LINK_BLIND_NANOS
                 || Rules.OF_PATHS.contains(before.getRule()) && blindNanos >= PATH_BLIND_NANOS;
-        return Optional.of(forgetful ? resolved(after, "no longer measured", now) : after.build());
+        Optional<String> lapse = Lapses.closedBy(view, before)
+                .map(person -> "closed by " + person)
+                .or(() -> verdict instanceof Verdict.Lapsed lapsed ? Optional.of(lapsed.reason()) : Optional.empty())
+                .or(() -> forgetful ? Optional.of("no longer measured") : Optional.empty());
+        return Optional.of(
+                lapse.isPresent() && Lapses.isAllowed(view, before)
+                        ? resolved(after.setLapsed(true), lapse.get(), now)
+                        : after.build());
     }
 
     private AlertRecord cleared(AlertRecord before, Verdict.Cleared cleared, StateMoment now) {

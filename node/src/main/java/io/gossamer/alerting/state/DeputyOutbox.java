@@ -3,6 +3,7 @@ package io.gossamer.alerting.state;
 import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.CausePlan;
+import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
 import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.AlertRecord;
@@ -20,7 +21,7 @@ public final class DeputyOutbox {
     public static List<AlertChange> changes(
             ControlView view, List<Receiver> webhooks, Duration repeatAfter, Routing routing, StateMoment now) {
         Outbox outbox = new Outbox(webhooks, repeatAfter, routing);
-        outbox.prepare(view);
+        outbox.prepare(view, ControlLimits.SHIPPED.extended().outboxMax());
         PagingRound round = new PagingRound(new IncidentRecords(CausePlan.NONE, view, now), outbox, false);
         for (AlertRecord alert : view.open().values()) {
             if (alert.getNotificationsCount() > 0) {

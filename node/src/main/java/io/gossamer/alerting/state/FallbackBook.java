@@ -57,6 +57,7 @@ public final class FallbackBook {
     private static final int RESOLVED_MAX = 20;
 
     private final List<Detector> detectors;
+    private final AlertRules rules;
     /** Silence of this length makes a node speak for itself, once settled, at the moment when it would raise {@code alone}. */
     private final long isolatedNanos;
 
@@ -78,6 +79,7 @@ public final class FallbackBook {
     /** {@code stateTime} is shared, and told here at each tick. */
     public FallbackBook(AlertRules rules, List<Receiver> receivers, Routing routing, StateTime stateTime) {
         this.stateTime = stateTime;
+        this.rules = rules;
         this.detectors = rules.fallbackDetectors();
         this.isolatedNanos = (long) (rules.rule(Rules.ALONE).parameter("after_seconds") * 1e9) - SPEAKER_SETTLED_NANOS;
         Outbox outbox = new Outbox(receivers, Duration.ZERO, routing);
@@ -108,7 +110,8 @@ public final class FallbackBook {
         stateTime.observe(picture.control(), picture.nowNanos());
         long aheadNanos = picture.nowNanos() - stateTime.now(picture.nowNanos());
         ControlView view = LocalView.of(picture.control(), open, resolved, aheadNanos, picture.wallUnixMillis());
-        detections.replaceAll(detection -> LocalFailures.addTo(detection, picture, view));
+        detections.replaceAll(
+                detection -> LocalFailures.addTo(detection, rules.criticalReported(picture), picture, view));
         List<AlertChange> changes = book.step(
                 view,
                 detections,

@@ -140,7 +140,7 @@ final class Floods {
         boolean unknown = picture.control().open().values().stream()
                 .anyMatch(alert -> alert.getRule().equals(rule)
                         && !found.contains(alert.getKey())
-                        && judgeKey.apply(alert.getKey()) instanceof Verdict.Blind);
+                        && !(judgeKey.apply(alert.getKey()) instanceof Verdict.Cleared));
         return unknown || picture.isYoung()
                 ? Verdict.blind()
                 : Verdict.cleared("every problem that is still known has an alert of its own");

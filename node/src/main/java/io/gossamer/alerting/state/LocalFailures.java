@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /** Adds what this side of the mesh sees failing to an alert that is decided without a quorum, since no other alert can report it. */
@@ -34,9 +35,10 @@ final class LocalFailures {
     /**
      * Each new failure makes the alert grow, which sends an update.
      *
+     * @param reported the critical trouble of the hosts and services of this side
      * @param local the local alerts, silences and drains, on the picture's clock
      */
-    static Detection addTo(Detection detection, MeshPicture picture, ControlView local) {
+    static Detection addTo(Detection detection, List<Finding> reported, MeshPicture picture, ControlView local) {
         Finding found = detection.finding();
         NavigableSet<NodeId> lost = new TreeSet<>(detection.lostNodes());
         if (found.kind().equals(Rules.NO_QUORUM)) {
@@ -51,18 +53,19 @@ final class LocalFailures {
                 .map(Detection::finding)
                 .filter(target -> !isSilenced(target, local, picture.nowNanos()))
                 .toList();
+        List<Finding> others = reported.stream()
+                .filter(each -> !isSilenced(each, local, picture.nowNanos()))
+                .toList();
         targets.forEach(target -> lost.add(LostNodes.ofTarget(target.key())));
+        others.forEach(other -> lost.add(LostNodes.ofTarget(other.kind() + " " + other.key())));
         List<Finding.Evidence> evidence = new ArrayList<>(found.evidence());
-        targets.stream()
+        Stream.concat(others.stream(), targets.stream())
                 .limit(EVIDENCE_MAX)
-                .forEach(target -> evidence.add(new Finding.Evidence(picture.self(), target.summary(), false)));
-        String summary = targets.isEmpty()
+                .forEach(failure -> evidence.add(new Finding.Evidence(picture.self(), failure.summary(), false)));
+        String failures = list("; down: ", targets) + list("; critical: ", others);
+        String summary = failures.isEmpty()
                 ? found.summary()
-                : ControlLimits.joined(
-                        found.summary(),
-                        ControlLimits.ending("; down: "
-                                + Names.firstFew(
-                                        targets.stream().map(Finding::subject).toList())));
+                : ControlLimits.joined(found.summary(), ControlLimits.ending(failures));
         return new Detection(
                 new Finding(found.kind(), found.key(), found.subject(), summary, found.labels(), evidence),
                 detection.ripe(),
@@ -70,6 +73,16 @@ final class LocalFailures {
                 lost,
                 detection.pairs(),
                 detection.known());
+    }
+
+    private static String list(String heading, List<Finding> failures) {
+        return failures.isEmpty()
+                ? ""
+                : heading
+                        + Names.firstFew(failures.stream()
+                                .map(Finding::subject)
+                                .distinct()
+                                .toList());
     }
 
     /** A small side takes long to reach its verdicts. One about a host that was silent before the page is no new failure. */

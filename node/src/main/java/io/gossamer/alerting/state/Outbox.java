@@ -44,6 +44,7 @@ final class Outbox {
     private final Routing routing;
     private final RoutedOutbox routed;
     private final RuleInhibition inhibition;
+    private final Backlog backlog = new Backlog();
 
     private Outbox(List<Receiver> receivers, Duration repeatAfter, Routing routing, boolean tellsFiring) {
         this.routing = routing;
@@ -60,7 +61,8 @@ final class Outbox {
     }
 
     /** Called once before the alerts of an evaluation. */
-    void prepare(ControlView view) {
+    void prepare(ControlView view, int outboxMax) {
+        backlog.prepare(view, outboxMax, receivers());
         routed.prepare(view);
     }
 
@@ -147,10 +149,11 @@ final class Outbox {
     }
 
     /** Queues first messages, repeats and updates for the receivers to which the alert is to be sent. */
-    void oweFiring(AlertRecord.Builder alert, Predicate<String> send, StateMoment now) {
+    void oweFiring(AlertRecord.Builder alert, Predicate<String> decided, StateMoment now) {
         if (!tellsFiring) {
             return;
         }
+        Predicate<String> send = decided.and(receiver -> backlog.admits(alert, receiver));
         int earlier = alert.getNotificationsCount();
         routed.queueFiring(alert, send, now);
         for (Receiver receiver : receivers) {
@@ -167,13 +170,14 @@ final class Outbox {
         }
         for (int i = earlier; i < alert.getNotificationsCount(); i++) {
             alert.getNotificationsBuilder(i).setSeverity(alert.getSeverity());
+            backlog.add(alert.getNotifications(i).getReceiver());
         }
     }
 
     /** Also after one that failed: the receiver may be back, and it has not been told yet. */
     private boolean isRepeatDue(AlertRecord.Builder alert, NotificationRecord last, StateMoment now) {
         return !repeatAfter.isZero()
-                && routed.reminders.follow(alert, last)
+                && !alert.hasAcknowledged()
                 && last.getState() != NotificationState.NOTIFICATION_QUEUED
                 && now.getStateNanos() - last.getDoneAt().getStateNanos() >= repeatAfter.toNanos();
     }

@@ -27,8 +27,6 @@ import java.util.function.Predicate;
 
 /** Queues firing notifications for routed receivers: first messages, repeats and escalations. Used by one thread. */
 final class RoutedOutbox {
-    final Reminders reminders = new Reminders();
-
     private final Routing routing;
 
     /** By receiver and group: when the last message was settled. A whole group repeats at once. */
@@ -46,7 +44,6 @@ final class RoutedOutbox {
 
     /** Called once before the alerts of an evaluation. */
     void prepare(ControlView view) {
-        reminders.prepare(view);
         lastDoneNanos.clear();
         failing.clear();
         failingForLong.clear();
@@ -175,12 +172,12 @@ final class RoutedOutbox {
                     .setDestination(routing.names().destination(receiver))
                     .addAllEscalatedFrom(escalatedFrom)
                     .setRoute(route.id())
-                    .setGroup(Digest.of(route.id() + route.grouping().labels(AlertLabels.of(alert)))));
+                    .setGroup(Digest.of(route.id() + routing.groupLabels(route, receiver, AlertLabels.of(alert)))));
         } else if (isRepaired(receiver, last)) {
             alert.addNotifications(Outbox.following(last, Outbox.FIRING, last.getSequence() + 1, now)
                     .setDestination(routing.names().destination(receiver))
                     .setRoute(route.id()));
-        } else if (isRepeatDue(alert, route, last, now) || Outbox.hasGrown(alert, last, now)) {
+        } else if (isRepeatDue(alert, route, receiver, last, now) || Outbox.hasGrown(alert, last, now)) {
             alert.addNotifications(Outbox.following(last, Outbox.FIRING, last.getSequence() + 1, now)
                     .setRoute(route.id()));
         }
@@ -194,14 +191,16 @@ final class RoutedOutbox {
                                 > last.getDoneAt().getStateNanos());
     }
 
-    private boolean isRepeatDue(AlertRecord.Builder alert, Route route, NotificationRecord last, StateMoment now) {
+    private boolean isRepeatDue(
+            AlertRecord.Builder alert, Route route, String receiver, NotificationRecord last, StateMoment now) {
         Duration interval = route.grouping().repeatInterval();
         long since = last.getDoneAt().getStateNanos();
         if (last.getState() == NotificationState.NOTIFICATION_SENT) {
             since = lastDoneNanos.getOrDefault(last.getReceiver() + last.getGroup(), since);
         }
         return !interval.isZero()
-                && reminders.follow(alert, last)
+                && !alert.hasAcknowledged()
+                && (routing.repeats(receiver) || last.getState() != NotificationState.NOTIFICATION_SENT)
                 && last.getState() != NotificationState.NOTIFICATION_QUEUED
                 && now.getStateNanos() - since >= interval.toNanos();
     }

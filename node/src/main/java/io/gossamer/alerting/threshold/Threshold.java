@@ -98,7 +98,7 @@ public record Threshold(
                 true);
     }
 
-    /** Without a measurement an alert stays as it is, for ten minutes. */
+    /** Without a measurement an alert stays as it is, and may lapse after ten minutes. */
     Verdict judge(MeshPicture picture, String key, OptionalDouble value) {
         if (value.isPresent()) {
             return Verdict.cleared("back to " + metric.format(value.getAsDouble()));
@@ -110,7 +110,7 @@ public record Threshold(
                                         - alert.getUnjudgedSince().getStateNanos()
                                 > Duration.ofMinutes(10).toNanos())
                 .isPresent();
-        return expired ? Verdict.over("no longer measured") : Verdict.blind();
+        return expired ? Verdict.lapsed("no longer measured") : Verdict.blind();
     }
 
     /** A zone includes those below it: {@code zone=eu} selects {@code eu/fra}. */

@@ -89,8 +89,11 @@ abstract class AlertsList extends ReadVerb<AlertsReply> {
         } else if (!alert.getCauseId().isEmpty()) {
             notes.add("part of incident " + alert.getCauseId());
         }
+        if (alert.hasUnconfirmedSince()) {
+            notes.add("no longer seen, but no recovery was measured");
+        }
         if (!alert.getResolveReason().isEmpty()) {
-            notes.add(alert.getResolveReason());
+            notes.add((alert.getLapsed() ? "not recovered: " : "") + alert.getResolveReason());
         }
         return String.join("; ", notes);
     }

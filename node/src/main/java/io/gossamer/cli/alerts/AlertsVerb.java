@@ -16,6 +16,7 @@ import picocli.CommandLine.Command;
             AlertsVerb.Ls.class,
             AlertVerb.class,
             AcknowledgeVerb.class,
+            CloseCommand.class,
             NoteCommand.class,
             SilenceVerb.class,
             SilencesVerb.class,

@@ -10,6 +10,8 @@ import java.util.TreeMap;
  * password.
  */
 public final class HttpHeaders implements ValueType<Map<String, String>> {
+    public static final String NO_TEMPLATES = "only a receiver of the type webhook fills in {{…}} in a header";
+
     private static final int HEADERS_MAX = 16;
     /** Of the connection and the length of what is sent, so the client sets them itself and refuses to be told. */
     private static final Set<String> OF_THE_CLIENT =
@@ -18,6 +20,11 @@ public final class HttpHeaders implements ValueType<Map<String, String>> {
     private static final String NAME = "[A-Za-z0-9_.-]{1,64}";
     private static final ValueType<Map<String, String>> MAP = Plurals.map(
             NAME, HEADERS_MAX, Scalars.text("up to 4096 characters of printable ASCII", "[\\t\\x20-\\x7e]{0,4096}"));
+
+    /** Whether a header's value has a Mustache tag. */
+    public static boolean isTemplate(String value) {
+        return value.matches(".*\\{\\{.+}}.*");
+    }
 
     @Override
     public Map<String, String> read(RawValue raw) throws WrongValueException {

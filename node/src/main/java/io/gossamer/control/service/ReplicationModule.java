@@ -19,6 +19,9 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.scheduler.Scheduler;
 import io.gossamer.core.tls.RaftSecurity;
 import io.gossamer.model.Member;
+import io.gossamer.model.MemberState;
+import io.gossamer.model.NodeId;
+import io.gossamer.model.RaftView;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.Command;
@@ -223,6 +226,17 @@ public final class ReplicationModule implements NodeModule {
                 .thenComparing(RaftVoter::getStateValue)
                 .thenComparing(voter -> voter.getNode().getId()));
         return voters.stream().map(RaftVoter::getNode).limit(VOTERS_ASKED_MAX).toList();
+    }
+
+    /** Where reports of trouble go: to the leader, or without a quorum to the live member with the lowest id, which pages for its side. */
+    public Optional<NodeId> alertingNode() {
+        RaftView raft = consensus().view();
+        return raft.quorum()
+                ? raft.leader()
+                : membership.view().members().stream()
+                        .filter(member -> member.state() == MemberState.ALIVE)
+                        .map(Member::id)
+                        .min(Comparator.naturalOrder());
     }
 
     public MembershipNode.StoredMesh storedMesh() {

@@ -279,9 +279,8 @@ public final class LatencyChangeDetector implements Detector {
     }
 
     static Verdict cleared(Stream<SeriesReport> reports) {
-        return Verdict.cleared(
-                reports.anyMatch(SeriesReport::getAdopted)
-                        ? "the new level is now the baseline"
-                        : "recovered, or attributed to another component");
+        return reports.anyMatch(SeriesReport::getAdopted)
+                ? Verdict.lapsed("the delay goes on, and its level is now the baseline")
+                : Verdict.cleared("recovered, or attributed to another component");
     }
 }

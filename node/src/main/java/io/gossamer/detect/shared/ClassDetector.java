@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Packets of one class of traffic (RFC 2474) fare worse than others: they vanish, or they arrive in another class since lately. A
@@ -58,7 +59,7 @@ public final class ClassDetector implements Detector {
         }
         List<Detection> detections = new ArrayList<>();
         LinkScope scope = LinkScope.around(picture, link -> hasBad(link) ? 1 : 0);
-        TreeMap<Integer, TreeMap<LinkId, State>> ways = ways(picture, WayFaults.allOf(picture, scope));
+        TreeMap<Integer, TreeMap<LinkId, State>> ways = ways(picture, WayFaults.allOf(picture, scope), true);
         byClass.keySet().retainAll(ways.keySet());
         ways.forEach((dscp, of) -> {
             WayFaults faults = byClass.computeIfAbsent(dscp, unseen -> new WayFaults(rule, sentences(dscp)));
@@ -80,11 +81,16 @@ public final class ClassDetector implements Detector {
         return false;
     }
 
-    private TreeMap<Integer, TreeMap<LinkId, State>> ways(MeshPicture picture, List<LinkEvidence> links) {
+    /** @param neverKept whether to include the paths on which a class has been rewritten ever since their sender started */
+    private TreeMap<Integer, TreeMap<LinkId, State>> ways(
+            MeshPicture picture, List<LinkEvidence> links, boolean neverKept) {
         TreeMap<Integer, TreeMap<LinkId, State>> ways = new TreeMap<>();
         for (LinkEvidence evidence : links) {
             WayFaults.watched(picture, evidence).ifPresent(latest -> {
                 for (PathClass each : latest.traits().classes()) {
+                    if (each.fate() == Fate.REMARKED && !neverKept) {
+                        continue;
+                    }
                     ways.computeIfAbsent(each.dscp(), unseen -> new TreeMap<>())
                             .put(evidence.link(), each.fate() == bad ? WayFaults.bad(evidence) : State.FINE);
                 }
@@ -125,8 +131,18 @@ public final class ClassDetector implements Detector {
             return Verdict.cleared(cleared);
         }
         int dscp = Integer.parseInt(key.substring(at + SUFFIX.length()));
-        TreeMap<LinkId, State> of =
-                ways(picture, LinkScope.toJudge(picture, key.substring(0, at))).getOrDefault(dscp, new TreeMap<>());
-        return WayFaults.judge(picture, of, key.substring(0, at), cleared);
+        String path = key.substring(0, at);
+        Function<Boolean, Verdict> verdict = neverKept -> WayFaults.judge(
+                picture,
+                ways(picture, LinkScope.toJudge(picture, path), neverKept).getOrDefault(dscp, new TreeMap<>()),
+                path,
+                cleared);
+        Verdict lenient = verdict.apply(true);
+        // A sender that has restarted no longer knows that the class used to be kept.
+        return bad == Fate.REMARKED_LATELY
+                        && lenient instanceof Verdict.Cleared
+                        && verdict.apply(false) instanceof Verdict.Blind
+                ? Verdict.lapsed("the class is still rewritten, as it has been since its sender restarted")
+                : lenient;
     }
 }

@@ -2,6 +2,7 @@ package io.gossamer.detect.target;
 
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.TargetEvidence;
+import io.gossamer.detect.NodeFate;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
@@ -56,6 +57,9 @@ record Witnesses(AlertRecord alert, List<NodeId> heard, List<NodeId> unheard) {
         boolean expired = alert.hasUnjudgedSince()
                 && picture.control().stateNanos() - alert.getUnjudgedSince().getStateNanos() > UNHEARD_NANOS_MAX
                 && picture.upNanos() > TargetJudgement.FRESH_NANOS;
-        return Optional.of(expired ? Verdict.over(reason) : Verdict.blind());
+        // Nodes that have left for good will never report a recovery, and the remaining ones get answers.
+        boolean departed = unheard.stream()
+                .allMatch(node -> NodeFate.of(picture, node) instanceof Verdict.Cleared fate && fate.forGood());
+        return Optional.of(!expired ? Verdict.blind() : departed ? Verdict.over(reason) : Verdict.lapsed(reason));
     }
 }

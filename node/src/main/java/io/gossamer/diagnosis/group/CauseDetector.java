@@ -220,7 +220,8 @@ public final class CauseDetector implements Detector {
             return Verdict.blind();
         }
         if (lasting.isEmpty() && !symptoms.isEmpty()) {
-            return Verdict.over(symptoms.get(symptoms.size() - 1).getResolveReason());
+            AlertRecord last = symptoms.get(symptoms.size() - 1);
+            return last.getLapsed() ? Verdict.lapsed(last.getResolveReason()) : Verdict.over(last.getResolveReason());
         }
         long now = stateNanos.getAsLong();
         long clearNanos = lasting.stream()

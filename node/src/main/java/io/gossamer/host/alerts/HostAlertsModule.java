@@ -181,7 +181,7 @@ public final class HostAlertsModule implements NodeModule {
                         && open().orElse(List.of()).isEmpty())) {
             return;
         }
-        NodeId leader = replication.consensus().view().leader().orElse(null);
+        NodeId leader = replication.alertingNode().orElse(null);
         List<String> ids = conditions.stream()
                 .map(each -> each.getRule() + " " + each.getId() + " " + each.getCauseRule())
                 .toList();

@@ -86,7 +86,7 @@ public final class EmailNotifier extends AddressedNotifier {
             {{#alerts}}
             <div style="border-left:4px solid {{#firing}}#c62828{{/firing}}{{#resolved}}#2e7d32{{/resolved}};padding-left:12px;margin:16px 0">
             <div style="font-size:18px"><b><a href="{{link}}">{{headline}}</a></b></div>
-            <p>{{state}} ({{severity}}). Since {{onset}}{{#resolved}}, ended {{until}} after {{lasted}}: {{resolveReason}}{{/resolved}}</p>
+            <p>{{#lapsed}}NOT RECOVERED{{/lapsed}}{{^lapsed}}{{state}}{{/lapsed}} ({{severity}}). Since {{onset}}{{#resolved}}, {{#lapsed}}alert closed{{/lapsed}}{{^lapsed}}ended{{/lapsed}} {{until}} after {{lasted}}: {{resolveReason}}{{/resolved}}</p>
             {{#escalatedFrom}}<p><b>Escalated,</b> because {{escalatedFrom}} did not acknowledge.</p>{{/escalatedFrom}}
             {{#description}}<p>{{description}}</p>{{/description}}
             {{#firstStep}}<p><b>First step:</b> {{firstStep}}</p>{{/firstStep}}

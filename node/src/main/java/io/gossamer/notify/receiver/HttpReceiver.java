@@ -48,7 +48,17 @@ public final class HttpReceiver {
     private final TrustedCas trust;
     private final Map<String, String> configured = new LinkedHashMap<>();
 
+    /** Sends the configured headers as they are, and so refuses a template in them. */
     public HttpReceiver(ReceiverSettings settings, ReceiverContext context, Url url) throws WrongValueException {
+        this(settings, context, url, settings.get(HEADERS));
+        if (settings.get(HEADERS).values().stream().anyMatch(HttpHeaders::isTemplate)) {
+            throw settings.values().error(HEADERS, HttpHeaders.NO_TEMPLATES);
+        }
+    }
+
+    /** Sends {@code headers} in place of the configured ones. */
+    public HttpReceiver(ReceiverSettings settings, ReceiverContext context, Url url, Map<String, String> headers)
+            throws WrongValueException {
         this.name = settings.name();
         this.url = url;
         this.context = context;
@@ -63,7 +73,7 @@ public final class HttpReceiver {
                             settings.find(ReceiverSettings.PASSWORD).orElse("")));
         }
         settings.find(BEARER_TOKEN).ifPresent(token -> configured.put("Authorization", "Bearer " + token));
-        configured.putAll(settings.get(HEADERS));
+        configured.putAll(headers);
     }
 
     /** Accepts a service's base URL as well as its full one. */

@@ -31,6 +31,7 @@ public final class MessageModel {
             "state",
             "firing",
             "resolved",
+            "lapsed",
             "startsAt",
             "endsAt",
             "since",
@@ -92,10 +93,13 @@ public final class MessageModel {
     /** For example {@code [FIRING:2] node_unreachable: db1, db2}. Incidents are named by their headlines. */
     public String title() {
         long firing = alerts.stream().filter(Message::isFiring).count();
-        long resolved = size() - firing;
-        String counts = (firing > 0 ? " FIRING:" + firing : "") + (resolved > 0 ? " RESOLVED:" + resolved : "");
-        String state =
-                size() == 1 ? state(mostUrgent()) : (message.kind() == Message.Kind.SUMMARY ? "SUMMARY" : "") + counts;
+        long lapsed = alerts.stream().filter(AlertNotification::getLapsed).count();
+        long resolved = size() - firing - lapsed;
+        String counts = (firing > 0 ? " FIRING:" + firing : "")
+                + (resolved > 0 ? " RESOLVED:" + resolved : "")
+                + (lapsed > 0 ? " NOT RECOVERED:" + lapsed : "");
+        String single = lapsed > 0 ? "NOT RECOVERED" : state(mostUrgent());
+        String state = size() == 1 ? single : (message.kind() == Message.Kind.SUMMARY ? "SUMMARY" : "") + counts;
         String what = alerts.stream().allMatch(IncidentModel::hasHeadline)
                 ? IncidentModel.headline(mostUrgent()) + (size() > 1 ? " (and " + (size() - 1) + " more)" : "")
                 : some(alerts, AlertNotification::getRule) + ": " + some(alerts, AlertNotification::getSubject);
@@ -158,6 +162,7 @@ public final class MessageModel {
         variables.put("state", state(alert));
         variables.put("firing", Message.isFiring(alert));
         variables.put("resolved", !Message.isFiring(alert));
+        variables.put("lapsed", alert.getLapsed());
         variables.put("startsAt", alert.getStartsAt());
         variables.put("endsAt", alert.getEndsAt());
         variables.put("since", format(DATE_TIME, alert.getStartsAt()));

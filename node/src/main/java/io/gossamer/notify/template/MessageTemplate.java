@@ -22,7 +22,7 @@ public final class MessageTemplate {
     /** Impact and cause first; then what to do, the time, the changes, the evidence and links. */
     public static final String DEFAULT_TEXT = """
             {{#alerts}}
-            {{state}} ({{severity}}) {{headline}}
+            {{#lapsed}}NOT RECOVERED{{/lapsed}}{{^lapsed}}{{state}}{{/lapsed}} ({{severity}}) {{headline}}
             {{#escalatedFrom}}
             Escalated, because {{escalatedFrom}} did not acknowledge.
             {{/escalatedFrom}}
@@ -32,7 +32,7 @@ public final class MessageTemplate {
             {{#firstStep}}
             First step: {{firstStep}}
             {{/firstStep}}
-            Since {{onset}}{{#resolved}}, ended {{until}} after {{lasted}}: {{resolveReason}}{{/resolved}}
+            Since {{onset}}{{#resolved}}, {{#lapsed}}alert closed{{/lapsed}}{{^lapsed}}ended{{/lapsed}} {{until}} after {{lasted}}: {{resolveReason}}{{/resolved}}
             {{#affected}}
             Affected: {{affected}}
             {{/affected}}

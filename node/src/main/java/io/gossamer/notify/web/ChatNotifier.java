@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Posts to Slack, Microsoft Teams, Discord or Telegram, which differ only in escaping, size limit and envelope. */
@@ -41,11 +42,11 @@ public final class ChatNotifier extends BlockingNotifier {
 
     /** A request holds 28 KB, and a character may take four bytes in JSON. */
     public static final ReceiverType TEAMS =
-            incomingWebhook("teams", new Format(Escape::line, 6_000, ChatNotifier::teams));
+            incomingWebhook("teams", url -> url, new Format(Escape::line, 6_000, ChatNotifier::teams));
 
     /** An embed's description holds 4,096 characters. */
-    public static final ReceiverType DISCORD =
-            incomingWebhook("discord", new Format(Escape::markdown, 4_096, ChatNotifier::discord));
+    public static final ReceiverType DISCORD = incomingWebhook(
+            "discord", ChatNotifier::confirmed, new Format(Escape::markdown, 4_096, ChatNotifier::discord));
 
     public static final ReceiverType TELEGRAM = ReceiverType.http(
             "telegram",
@@ -65,7 +66,7 @@ public final class ChatNotifier extends BlockingNotifier {
     private record Post(String title, String text, String link, AlertNotification mostUrgent) {
         <T> T byState(T resolved, T warning, T critical) {
             if (!Message.isFiring(mostUrgent)) {
-                return resolved;
+                return mostUrgent.getLapsed() ? warning : resolved;
             }
             return mostUrgent.getSeverity().equals("critical") ? critical : warning;
         }
@@ -90,10 +91,11 @@ public final class ChatNotifier extends BlockingNotifier {
         return envelope;
     }
 
-    private static ReceiverType incomingWebhook(String name, Format format) {
+    private static ReceiverType incomingWebhook(String name, UnaryOperator<Url> address, Format format) {
         return ReceiverType.http(
                 name,
-                (settings, context) -> new ChatNotifier(settings, context, settings.get(HttpReceiver.URL), format),
+                (settings, context) ->
+                        new ChatNotifier(settings, context, address.apply(settings.get(HttpReceiver.URL)), format),
                 ReceiverSettings.TITLE,
                 ReceiverSettings.TEXT);
     }
@@ -173,6 +175,16 @@ public final class ChatNotifier extends BlockingNotifier {
                 "message",
                 "attachments",
                 List.of(object("contentType", "application/vnd.microsoft.card.adaptive", "content", card)));
+    }
+
+    /** Without {@code wait=true}, Discord answers with success even if it does not save the message. */
+    private static Url confirmed(Url url) {
+        String query = Stream.concat(
+                        Stream.of(url.query().replaceFirst("^\\?", "").split("&"))
+                                .filter(each -> !each.isEmpty() && !each.startsWith("wait=")),
+                        Stream.of("wait=true"))
+                .collect(Collectors.joining("&", "?", ""));
+        return new Url(url.scheme(), url.userInfo(), url.host(), url.explicitPort(), url.path(), query);
     }
 
     private static JsonObject discord(Post post) {

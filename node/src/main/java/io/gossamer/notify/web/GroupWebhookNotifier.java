@@ -19,6 +19,7 @@ import io.gossamer.notify.template.MessageModel;
 import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Escape;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class GroupWebhookNotifier extends BlockingNotifier {
     private static final int TEXT_MAX = 4_000;
 
     private final HttpReceiver http;
+    private final HeaderTemplates headers;
     private final String contentType;
     private final Optional<MessageTemplate> body;
     private final MessageTemplate text;
@@ -43,7 +45,8 @@ public final class GroupWebhookNotifier extends BlockingNotifier {
     private GroupWebhookNotifier(ReceiverSettings settings, ReceiverContext context) throws WrongValueException {
         super(settings, context);
         String type = settings.get(HttpReceiver.CONTENT_TYPE);
-        http = new HttpReceiver(settings, context, settings.get(HttpReceiver.URL));
+        headers = new HeaderTemplates(settings);
+        http = new HttpReceiver(settings, context, settings.get(HttpReceiver.URL), headers.literal());
         contentType = type;
         text = settings.text(Escape::line);
         try {
@@ -56,8 +59,8 @@ public final class GroupWebhookNotifier extends BlockingNotifier {
         if (body.isPresent() && type.startsWith(HttpReceiver.JSON)) {
             AlertNotification sample =
                     AlertNotification.newBuilder().setStatus("firing").build();
-            if (!JsonValues.isValid(
-                    render(body.get(), new MessageModel(Message.of(sample).about(List.of(sample, sample)), "")))) {
+            if (!JsonValues.isValid(body.get()
+                    .render(variables(new MessageModel(Message.of(sample).about(List.of(sample, sample)), ""))))) {
                 throw settings.values()
                         .error(
                                 BODY,
@@ -68,15 +71,17 @@ public final class GroupWebhookNotifier extends BlockingNotifier {
 
     @Override
     protected Delivery deliver(Message message) throws InvalidProtocolBufferException {
-        return http.post(
-                Map.of("Content-Type", contentType, "Idempotency-Key", message.key()),
-                body.isPresent() ? render(body.get(), model(message)) : document(message));
+        Map<String, Object> variables = variables(model(message));
+        Map<String, String> all =
+                new LinkedHashMap<>(Map.of("Content-Type", contentType, "Idempotency-Key", message.key()));
+        all.putAll(headers.render(variables));
+        return http.post(all, body.isPresent() ? body.get().render(variables) : document(message));
     }
 
-    private String render(MessageTemplate template, MessageModel model) {
+    private Map<String, Object> variables(MessageModel model) {
         Map<String, Object> variables = model.variables();
         variables.put("text", text.render(model, TEXT_MAX));
-        return template.render(variables);
+        return variables;
     }
 
     /** The top level repeats the most urgent alert, so a consumer written for {@code alerting.webhooks} can read it. */

@@ -21,6 +21,8 @@ import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Escape;
 import io.gossamer.text.Severities;
 import io.gossamer.text.Url;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Keeps one PagerDuty alert per group with the Events API v2. It resolves when the last alert of the group does. */
 public final class PagerDutyNotifier extends BlockingNotifier {
@@ -53,18 +55,21 @@ public final class PagerDutyNotifier extends BlockingNotifier {
 
     @Override
     protected Delivery deliver(Message message) {
-        return inParts(
-                message,
-                message.groups().stream()
-                        .map(group -> new SentParts.Part(group.key(), () -> http.post(event(message, group))))
-                        .toList());
+        List<SentParts.Part> parts = new ArrayList<>();
+        for (Message.Group group : message.groups()) {
+            String key = "gossamer-" + Digest.of(message.sender().cluster() + "\n" + group.key());
+            if (!group.firing().isEmpty()) {
+                parts.add(new SentParts.Part(group.key(), () -> http.post(trigger(key, message, group))));
+            }
+            if (group.firing().isEmpty() || message.kind() == Message.Kind.TEST) {
+                JsonObject resolve = object("routing_key", routingKey, "dedup_key", key, "event_action", "resolve");
+                parts.add(new SentParts.Part(group.key() + " resolved", () -> http.post(resolve)));
+            }
+        }
+        return inParts(message, parts);
     }
 
-    private JsonObject event(Message message, Message.Group group) {
-        String key = "gossamer-" + Digest.of(message.sender().cluster() + "\n" + group.key());
-        if (group.firing().isEmpty()) {
-            return object("routing_key", routingKey, "dedup_key", key, "event_action", "resolve");
-        }
+    private JsonObject trigger(String key, Message message, Message.Group group) {
         MessageModel model = model(message.about(group.firing()));
         AlertNotification alert = model.mostUrgent();
         return object(

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -44,6 +45,7 @@ public final class CallJudge {
     private Set<String> running = Set.of();
     private Set<String> frozen = Set.of();
     private Supplier<Map<String, Long>> crashes = Map::of;
+    private Predicate<String> awaitsRecovery = name -> false;
     private long uncounted;
 
     /** Both give a threshold from a callee's name and the usual 95th percentile of a pair. */
@@ -74,6 +76,11 @@ public final class CallJudge {
     /** @param source gives the host's programs that have ended after an error, with the Unix time at which each last ran */
     public synchronized void useCrashes(Supplier<Map<String, Long>> source) {
         crashes = source;
+    }
+
+    /** @param names the callers and callees whose trouble must not become usual */
+    public synchronized void awaitRecovery(Predicate<String> names) {
+        awaitsRecovery = names;
     }
 
     /** How often a pair had no room. */
@@ -152,7 +159,10 @@ public final class CallJudge {
                 pair.isRecoveringUnknown() ? calls.withSuccesses(ofKnownCallers(pair, judged)) : calls);
         Set<PairBaseline> suspects = new HashSet<>();
         pairs.values().forEach(pair -> explainStop(pair, judged, suspects, window.getAtMillis()));
-        pairs.values().forEach(pair -> pair.learn(window.getDurationMillis(), suspects.contains(pair)));
+        pairs.forEach((key, pair) -> pair.learn(
+                window.getDurationMillis(),
+                suspects.contains(pair),
+                !awaitsRecovery.test(key.caller()) && !awaitsRecovery.test(key.callee())));
         pairs.values().removeIf(PairBaseline::isForgotten);
         return List.copyOf(judged.values());
     }

@@ -521,7 +521,7 @@ final class PairBaseline {
      *
      * @param suspect whether it is part of trouble that its own counts do not show
      */
-    void learn(long millis, boolean suspect) {
+    void learn(long millis, boolean suspect, boolean mayAdopt) {
         sinceSuspectMillis = suspect ? 0 : sinceSuspectMillis + millis;
         if (successes.dropMillis() == 0) {
             stopSigns.clear();
@@ -540,12 +540,13 @@ final class PairBaseline {
         }
         boolean dropped = isEstablished() && successes.dropMillis() > 0;
         frozenMillis = troubled || dropped ? frozenMillis + millis : 0;
-        if (frozenMillis > (troubled ? CallLimits.ADOPTION_MILLIS : CallLimits.QUIET_ADOPTION_MILLIS) && dropped) {
+        boolean hasBecomeUsual = mayAdopt && frozenMillis > CallLimits.ADOPTION_MILLIS;
+        if ((troubled ? hasBecomeUsual : frozenMillis > CallLimits.QUIET_ADOPTION_MILLIS) && dropped) {
             adopt();
         }
         while (unlearned.size() > Math.max(1, CallLimits.LAG_MILLIS / millis)) {
             Window oldest = unlearned.remove();
-            if (frozenMillis == 0 || frozenMillis > CallLimits.ADOPTION_MILLIS) {
+            if (frozenMillis == 0 || hasBecomeUsual) {
                 learn(oldest.counts(), oldest.millis());
             }
         }

@@ -70,6 +70,18 @@ final class ClassFaultTest {
     }
 
     @Test
+    void aRestartOfTheSendersIsNoRecovery() {
+        ways((from, to) -> isFromZone1ToZone2(from, to) ? Fate.REMARKED_LATELY : Fate.KEPT);
+        book.run(30);
+        ways((from, to) -> isFromZone1ToZone2(from, to) ? Fate.REMARKED : Fate.KEPT);
+        book.run(120);
+        assertThat(book.resolved()).singleElement().satisfies(alert -> {
+            assertThat(alert.getLapsed()).isTrue();
+            assertThat(alert.getResolveReason()).contains("still rewritten");
+        });
+    }
+
+    @Test
     void aNetworkThatNeverKeptAClassIsNoTrouble() {
         ways((from, to) -> isFromZone1ToZone2(from, to) ? Fate.REMARKED : Fate.ARRIVES);
         book.run(120);

@@ -2,16 +2,25 @@ package io.gossamer.alerting.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
+import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.control.ControlView;
 import io.gossamer.control.StateTime;
+import io.gossamer.detect.Detection;
+import io.gossamer.detect.Detector;
+import io.gossamer.detect.RuleDefinition;
+import io.gossamer.detect.Verdict;
+import io.gossamer.model.Finding;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.MemberState;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.EvidenceRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -283,5 +292,40 @@ final class FallbackBookTest {
                 .filteredOn(alert -> alert.getNotificationsCount() > 0)
                 .singleElement()
                 .satisfies(alert -> assertThat(alert.getSummary()).contains("all outbound traffic from n3 is lost"));
+    }
+
+    private record Failing(String rule, String severity) implements Detector {
+        @Override
+        public List<Detection> detect(MeshPicture picture) {
+            return List.of(new Detection(
+                    new Finding(rule, "k", rule + " on n1", rule + " has failed", Map.of(), List.of()), true));
+        }
+
+        @Override
+        public Verdict judge(MeshPicture picture, String key) {
+            return Verdict.blind();
+        }
+
+        @Override
+        public RuleDefinition definition() {
+            return new RuleDefinition(severity, Duration.ZERO, Duration.ZERO, Map.of(), "");
+        }
+    }
+
+    @Test
+    void aPageWithoutAQuorumListsTheCriticalTroubleOfItsSide() {
+        DetectorRegistry registry = new DetectorRegistry();
+        registry.replace("host", List.of(new Failing("disk", "critical"), new Failing("swap", "warning")));
+        FallbackBook listing = new FallbackBook(
+                AlertRules.shipped(Duration.ZERO).with(registry), List.of(), Routing.NONE, new StateTime());
+        mesh.quorum = false;
+        run(listing, 60);
+
+        assertThat(listing.alerts()).singleElement().satisfies(alert -> {
+            assertThat(alert.getSummary()).endsWith("; critical: disk on n1");
+            assertThat(alert.getEvidenceList())
+                    .extracting(EvidenceRecord::getStatement)
+                    .contains("disk has failed");
+        });
     }
 }

@@ -67,7 +67,7 @@ class PagingTest {
         Grouping grouping = Grouping.defaults(Duration.ofHours(4));
         return new Routing(
                 Stream.of("shop", "ops", "boss")
-                        .map(name -> new Routing.Destination(Route.catchAll(name, grouping), true))
+                        .map(name -> new Routing.Destination(Route.catchAll(name, grouping), true, true))
                         .toList(),
                 List.of(
                         route("shop", Matchers.parse(List.of("team=shop")), List.of()),

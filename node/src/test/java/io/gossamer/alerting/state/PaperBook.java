@@ -46,6 +46,10 @@ final class PaperBook {
         return state.view().open().values();
     }
 
+    List<AlertRecord> resolved() {
+        return state.view().resolved();
+    }
+
     List<AlertRecord> firing() {
         return open().stream()
                 .filter(alert -> alert.getPhase() == AlertPhase.PHASE_FIRING)

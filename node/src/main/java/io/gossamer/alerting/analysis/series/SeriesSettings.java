@@ -11,6 +11,11 @@ import java.time.Duration;
 public record SeriesSettings(Duration adoptAfter, double factor, double floorSeconds) {
     public static final SeriesSettings DEFAULT = new SeriesSettings(Duration.ofHours(1), 2, 0.005);
 
+    /** The same, but no new level becomes the baseline. */
+    public SeriesSettings withoutAdoption() {
+        return new SeriesSettings(Duration.ofMillis(Long.MAX_VALUE), factor, floorSeconds);
+    }
+
     double threshold(double baseline) {
         return Math.max(factor * baseline, baseline + floorSeconds);
     }

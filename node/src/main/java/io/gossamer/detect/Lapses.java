@@ -1,0 +1,41 @@
+package io.gossamer.detect;
+
+import io.gossamer.control.ControlView;
+import io.gossamer.proto.AlertRecord;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** Decides which alerts may end without a measured recovery. A critical page may not, unless a person has closed it. */
+@NullMarked
+public final class Lapses {
+    private Lapses() {}
+
+    /** The open alert that leads this one's incident, or else the alert itself. */
+    public static AlertRecord lead(ControlView view, AlertRecord alert) {
+        return view.open().getOrDefault(alert.getCauseId(), alert);
+    }
+
+    /** Who has closed the alert or its incident. */
+    public static Optional<String> closedBy(ControlView view, AlertRecord alert) {
+        return Stream.of(alert, lead(view, alert))
+                .filter(AlertRecord::hasClosedBy)
+                .map(AlertRecord::getClosedBy)
+                .findFirst();
+    }
+
+    /** An alert that was never sent, such as a link of a lost node, has no resolution that could mislead anybody. */
+    public static boolean isAllowed(ControlView view, AlertRecord alert) {
+        return closedBy(view, alert).isPresent()
+                || Stream.of(alert, lead(view, alert)).noneMatch(Lapses::isCriticalPage);
+    }
+
+    /** The open alerts that only a recovery may end. While one is open, its trouble must not become the usual level. */
+    public static Stream<AlertRecord> awaitingRecovery(ControlView view) {
+        return view.open().values().stream().filter(alert -> !isAllowed(view, alert));
+    }
+
+    private static boolean isCriticalPage(AlertRecord alert) {
+        return alert.getSeverity().equals("critical") && alert.getNotificationsCount() > 0;
+    }
+}

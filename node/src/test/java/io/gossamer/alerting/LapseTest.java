@@ -1,0 +1,97 @@
+package io.gossamer.alerting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.control.service.Decisions;
+import io.gossamer.detect.Verdict;
+import io.gossamer.notify.Message;
+import io.gossamer.notify.template.MessageModel;
+import io.gossamer.notify.template.MessageTemplate;
+import io.gossamer.proto.CloseAlertRequest;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Alerts whose trouble is no longer seen, although no recovery was measured. */
+class LapseTest {
+    private static NotificationWorld unmeasured(String severity) throws Exception {
+        NotificationWorld world = new NotificationWorld("route", "{receiver: a, repeat_interval: 15m}");
+        world.severity = severity;
+        world.verdict = Verdict.lapsed("no longer measured");
+        world.failOver();
+        world.fire("x");
+        world.runUntil(10);
+        world.faults.clear();
+        return world;
+    }
+
+    private static Message last(NotificationWorld world) {
+        List<Message> messages = world.messages.get("a");
+        return messages.get(messages.size() - 1);
+    }
+
+    private static String close(NotificationWorld world) {
+        Decisions decisions = new Decisions(
+                command -> {
+                    world.commit(command);
+                    return CompletableFuture.completedFuture(world.state.view().index());
+                },
+                world.state);
+        CloseAlertRequest request = CloseAlertRequest.newBuilder()
+                .setAlertId(world.state.view().open().firstKey())
+                .setBy("ops")
+                .build();
+        return new AlertCommands(decisions)
+                .close(world.state.view(), request)
+                .join()
+                .getText();
+    }
+
+    @Test
+    void aWarningLapsesAndSaysThatItHasNotRecovered() throws Exception {
+        NotificationWorld world = unmeasured("warning");
+        world.runUntil(60);
+
+        assertThat(world.transcript).containsExactly("5 a [FIRING] fault: x", "35 a [NOT RECOVERED] fault: x");
+        assertThat(last(world).changed().get(0).getStatus()).isEqualTo("resolved");
+        assertThat(new MessageTemplate(MessageTemplate.DEFAULT_TEXT, text -> text)
+                        .render(new MessageModel(last(world), ""), 4_000))
+                .startsWith("NOT RECOVERED (warning)")
+                .contains("alert closed", "no longer measured")
+                .doesNotContain("RESOLVED");
+    }
+
+    @Test
+    void aCriticalAlertStaysOpenUntilItsRecoveryIsMeasured() throws Exception {
+        NotificationWorld world = unmeasured("critical");
+        world.runUntil(1_000);
+        assertThat(world.transcript).containsExactly("5 a [FIRING] fault: x", "905 a [FIRING] fault: x");
+        assertThat(last(world).changed().get(0).getSummary())
+                .isEqualTo("is broken; last seen at 2030-01-07T08:00:10Z, and no recovery has been measured since");
+
+        world.verdict = Verdict.cleared("fixed");
+        world.runUntil(1_060);
+        assertThat(world.transcript).last().asString().endsWith("[RESOLVED] fault: x");
+    }
+
+    @Test
+    void aPersonEndsACriticalAlert() throws Exception {
+        NotificationWorld world = unmeasured("critical");
+        world.runUntil(100);
+        assertThat(close(world)).isEqualTo("closed");
+        world.runUntil(160);
+
+        assertThat(world.transcript).containsExactly("5 a [FIRING] fault: x", "125 a [NOT RECOVERED] fault: x");
+        assertThat(last(world).changed().get(0).getResolveReason()).isEqualTo("closed by ops");
+    }
+
+    @Test
+    void closingDoesNotEndTroubleThatIsStillMeasured() throws Exception {
+        NotificationWorld world = unmeasured("critical");
+        world.fire("x");
+        assertThat(close(world)).contains("still measured");
+        world.runUntil(160);
+
+        assertThat(world.transcript).containsExactly("5 a [FIRING] fault: x");
+    }
+}
