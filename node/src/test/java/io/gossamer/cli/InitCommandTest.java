@@ -11,6 +11,7 @@ import io.gossamer.model.Endpoint;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,25 @@ class InitCommandTest {
                 .isEqualTo("rw-------");
         assertThat(init().err()).contains("already exists");
         assertThat(printed).contains(written().network().secret(), "127.0.0.1:7401", "--cluster");
+    }
+
+    @Test
+    void theSameCommandAgainSucceedsAndChangesNothing() throws Exception {
+        Path secret = Files.writeString(home.resolve("secret"), "the secret of one test's mesh");
+        for (String[] options : new String[][] {{}, {"--join", "a", "--secret-file", secret.toString()}}) {
+            Files.deleteIfExists(file());
+            init(options);
+            String text = Files.readString(file());
+            Files.setLastModifiedTime(file(), FileTime.fromMillis(0));
+            RecordingTerminal again = init(options);
+            assertThat(again.code()).as(again.err()).isZero();
+            assertThat(again.out()).contains("Nothing changed");
+            assertThat(file()).hasContent(text);
+            assertThat(Files.getLastModifiedTime(file()).toMillis()).isZero();
+        }
+        Files.writeString(secret, "the secret of another test's mesh");
+        assertThat(init("--join", "a", "--secret-file", secret.toString()).code())
+                .isEqualTo(4);
     }
 
     @Test

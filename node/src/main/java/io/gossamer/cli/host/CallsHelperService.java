@@ -20,7 +20,7 @@ final class CallsHelperService {
             "The calls between programs are not measured. `gossamer init --add-calls` adds that later.\n";
 
     private static final String NAME = "gossamer-calls";
-    private static final String UNIT = NAME + ".service";
+    static final String UNIT = NAME + ".service";
 
     private CallsHelperService() {}
 

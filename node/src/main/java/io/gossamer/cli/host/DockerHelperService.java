@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class DockerHelperService {
     private static final String USER = "gossamer-docker";
-    private static final String UNIT = USER + ".service";
+    static final String UNIT = USER + ".service";
 
     private DockerHelperService() {}
 

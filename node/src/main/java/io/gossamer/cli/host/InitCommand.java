@@ -98,16 +98,8 @@ public final class InitCommand extends Verb {
             return addHelpers();
         }
         Path file = destination();
-        if (hasSettings(file) && !force) {
-            throw new CommandException(
-                    ExitCode.REFUSED,
-                    file + " already exists; "
-                            + (service
-                                    ? "use it with `systemctl enable --now gossamer`"
-                                    : "choose another file with --config")
-                            + ", or replace it and its secret with --force");
-        }
-        Map<String, String> values = values();
+        boolean exists = hasSettings(file) && !force;
+        Map<String, String> values = values(exists ? secretIn(file) : Optional.empty());
         GossamerConfig config;
         try {
             config = ConfigLoader.load(Optional.empty(), Map.of(), values);
@@ -123,9 +115,24 @@ public final class InitCommand extends Verb {
             // The service's helper is a unit of its own.
             values.remove(OBSERVE);
         }
+        if (exists && (!holds(file, yaml(values)) || (service && runsUnwantedHelper(measuresCalls)))) {
+            throw new CommandException(
+                    ExitCode.REFUSED,
+                    file + " already exists with other settings; "
+                            + (service
+                                    ? "use it with `systemctl enable --now gossamer`"
+                                    : "choose another file with --config")
+                            + ", or replace it and its secret with --force");
+        }
         Optional<OwnAddress.Choice> address = address(config);
         Optional<InviteReply> invite =
                 settings.join.isEmpty() ? address.map(own -> invite(config, own.address())) : Optional.empty();
+        // A run that failed before the service started is completed by the next.
+        if (exists && (!service || SystemService.isUp())) {
+            terminal().out().println(file + " already has these settings. Nothing changed.");
+            invite.ifPresent(lines -> printNextSteps(lines, forService, config));
+            return ExitCode.OK;
+        }
         if (service && !SystemService.isInstalled()) {
             SystemService.install();
         }
@@ -283,7 +290,35 @@ public final class InitCommand extends Verb {
         }
     }
 
-    private Map<String, String> values() {
+    private static boolean holds(Path file, String yaml) {
+        try {
+            return Files.readAllLines(file).stream()
+                    .filter(line -> !line.matches("\\s*(#.*)?"))
+                    .toList()
+                    .equals(yaml.lines().toList());
+        } catch (IOException unreadable) {
+            return false;
+        }
+    }
+
+    private static Optional<String> secretIn(Path file) {
+        try {
+            return Optional.of(ConfigLoader.load(Optional.of(file), Map.of(), Map.of())
+                            .network()
+                            .secret())
+                    .filter(secret -> !secret.isEmpty());
+        } catch (ConfigException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private boolean runsUnwantedHelper(boolean measuresCalls) throws IOException {
+        return (!measuresCalls && SystemService.isEnabled(CallsHelperService.UNIT))
+                || (noDocker && SystemService.isEnabled(DockerHelperService.UNIT));
+    }
+
+    /** @param earlierSecret takes the place of a generated one */
+    private Map<String, String> values(Optional<String> earlierSecret) {
         Map<String, String> values = new TreeMap<>(JoinLines.SECURE_DEFAULTS);
         values.put("host.logs.discover", "true");
         if (calls) {
@@ -304,7 +339,7 @@ public final class InitCommand extends Verb {
                         ExitCode.USAGE,
                         "--join needs the mesh's secret: pass --secret-file, or run the line that `gossamer invite` prints on a member");
             }
-            values.put("network.secret", Secrets.generate());
+            values.put("network.secret", earlierSecret.orElseGet(Secrets::generate));
         }
         return values;
     }

@@ -91,6 +91,17 @@ final class SystemService {
         return Files.isDirectory(Path.of("/run/systemd/system"));
     }
 
+    /** Whether the service is set up, and runs if systemd does. */
+    static boolean isUp() throws IOException {
+        return isSystemdRunning()
+                ? isEnabled(UNIT) && succeeds("systemctl", "is-active", UNIT)
+                : isInstalled() && exists("passwd", USER) && Files.getOwner(CONFIG).equals(lookUpUser());
+    }
+
+    static boolean isEnabled(String name) throws IOException {
+        return isSystemdRunning() && succeeds("systemctl", "is-enabled", name);
+    }
+
     /** Returns false where systemd is not running, as in an image build. */
     static boolean start() throws IOException, InterruptedException {
         return start(UNIT);
@@ -125,7 +136,11 @@ final class SystemService {
 
     /** @param database {@code passwd} or {@code group} */
     static boolean exists(String database, String name) throws IOException {
-        return new ProcessBuilder("getent", database, name)
+        return succeeds("getent", database, name);
+    }
+
+    private static boolean succeeds(String... command) throws IOException {
+        return new ProcessBuilder(command)
                         .start()
                         .onExit()
                         .join()
