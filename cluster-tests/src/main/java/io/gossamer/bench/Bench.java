@@ -16,6 +16,7 @@ import io.gossamer.bench.daemon.DockerHelperBench;
 import io.gossamer.bench.daemon.FailoverBench;
 import io.gossamer.bench.daemon.FootprintBench;
 import io.gossamer.bench.daemon.HostWatchBench;
+import io.gossamer.bench.daemon.InstallBench;
 import io.gossamer.bench.daemon.KubernetesBench;
 import io.gossamer.bench.daemon.LargeMeshBench;
 import io.gossamer.bench.daemon.LeaderOf500Bench;
@@ -122,6 +123,7 @@ public final class Bench {
         all.put("host-watch", HostWatchBench::discovery);
         all.put("host-logs", HostWatchBench::logs);
         all.put("kubernetes", KubernetesBench::run);
+        all.put("install", InstallBench::run);
         all.put("docker-helper", DockerHelperBench::run);
         all.put("calls-helper", CallsHelperBench::run);
         all.put("long-life", LongLifeBench::run);

@@ -1,9 +1,9 @@
 package io.gossamer.cli;
 
+import io.gossamer.cli.command.CodeLocation;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -77,11 +77,7 @@ final class CommandIndex {
     /** The entries of the jar or directory that holds this class. */
     private static List<String> files() {
         try {
-            Path source = Path.of(CommandIndex.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
+            Path source = CodeLocation.find();
             if (Files.isDirectory(source)) {
                 try (Stream<Path> files = Files.walk(source.resolve(PACKAGE))) {
                     return files.map(file ->
@@ -92,7 +88,7 @@ final class CommandIndex {
             try (ZipFile jar = new ZipFile(source.toFile())) {
                 return jar.stream().map(ZipEntry::getName).toList();
             }
-        } catch (IOException | URISyntaxException e) {
+        } catch (IOException e) {
             throw new IllegalStateException("Cannot list the commands of this distribution", e);
         }
     }

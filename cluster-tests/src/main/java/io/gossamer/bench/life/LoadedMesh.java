@@ -65,11 +65,6 @@ final class LoadedMesh implements AutoCloseable {
             host.sh(join.replace(
                     "gossamer init", "gossamer init --advertise 10.77.0." + hosts.size() + " " + settings));
         }
-        for (SystemdHost host : hosts) {
-            // Only a daemon's first start is without its class archive.
-            host.await(600, "ls /var/cache/gossamer/", ".jsa.size");
-            host.sh("systemctl restart gossamer");
-        }
         first.await(180, "gossamer status", "voters 3/3", "6 of 6 up");
         token = first.sh("gossamer token create bench --role reader 2>/dev/null");
         for (SystemdHost host : hosts) {

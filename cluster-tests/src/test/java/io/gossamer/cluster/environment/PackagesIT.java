@@ -135,14 +135,18 @@ class PackagesIT {
         }
     }
 
+    /** The class archives add 50 MB to the program's 110. */
     @Test
-    void eachPackageHasAtMost110MegabytesAndAChecksum() throws IOException {
+    void eachPackageHasAtMost160MegabytesAndAChecksum() throws IOException {
         needPackages();
         for (Packages kind : Packages.values()) {
             assertThat(Files.size(kind.in(ClusterTest.checkout())))
                     .as(kind.name())
-                    .isLessThanOrEqualTo(110_000_000);
+                    .isLessThanOrEqualTo(160_000_000);
         }
+        String withoutArchives = "mkdir /mnt/bare; tar -C /mnt/bare --exclude archives -xzf '%s'; tar -C /mnt/bare -cz . | wc -c";
+        assertThat(Long.parseLong(asRoot(withoutArchives.formatted(Packages.TARBALL.in(ClusterTest.checkout()))).strip()))
+                .isLessThanOrEqualTo(110_000_000);
         assertThat(asRoot("cd \"$CHECKOUT\"/node/target/packages; sha256sum -c SHA256SUMS"))
                 .hasLineCount(4);
     }

@@ -20,7 +20,6 @@ final class DemoMesh implements AutoCloseable {
     private final List<String> launcher;
     private final List<DemoNode> nodes = new ArrayList<>();
     private final Thread atExit = new Thread(this::endAtExit, "demo-end");
-    private Optional<Rehearsal> rehearsal = Optional.empty();
     private final PortBlocks ports;
     private final String configuration;
     private boolean closed;
@@ -79,17 +78,6 @@ final class DemoMesh implements AutoCloseable {
         return "alerting:\n  webhooks:\n    - name: demo\n      url: " + webhookUrl + "\nprobe:\n  classes: []\n";
     }
 
-    /** Before the first daemon starts; a Java that runs without the start script has nothing to prepare. */
-    void prepare(Narrator narrator) throws IOException {
-        synchronized (this) {
-            if (closed || launcher.size() > 1) {
-                return;
-            }
-            rehearsal = Optional.of(Rehearsal.begin(launcher.get(0)));
-        }
-        rehearsal.get().await(narrator);
-    }
-
     void start(DemoNode node) throws IOException {
         synchronized (this) {
             if (!closed) {
@@ -142,7 +130,6 @@ final class DemoMesh implements AutoCloseable {
         keptLogs.ifPresent(file -> file.toFile().delete());
         if (!closed) {
             closed = true;
-            rehearsal.ifPresent(Rehearsal::close);
             nodes.forEach(DemoNode::kill);
             delete();
         }

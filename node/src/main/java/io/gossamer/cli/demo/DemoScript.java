@@ -60,7 +60,6 @@ final class DemoScript {
 
     /** Starts the mesh and returns its leader. */
     DemoNode form() throws StepFailure, IOException {
-        mesh.prepare(narrator);
         double began = narrator.seconds();
         for (DemoNode node : mesh.nodes()) {
             mesh.start(node);

@@ -2,10 +2,10 @@ package io.gossamer.cli.host;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossamer.cli.command.CodeLocation;
 import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +95,9 @@ final class SystemService {
     static boolean isUp() throws IOException {
         return isSystemdRunning()
                 ? isEnabled(UNIT) && succeeds("systemctl", "is-active", UNIT)
-                : isInstalled() && exists("passwd", USER) && Files.getOwner(CONFIG).equals(lookUpUser());
+                : isInstalled()
+                        && exists("passwd", USER)
+                        && Files.getOwner(CONFIG).equals(lookUpUser());
     }
 
     static boolean isEnabled(String name) throws IOException {
@@ -122,16 +124,7 @@ final class SystemService {
     }
 
     private static Path distribution() throws IOException {
-        try {
-            Path jar = Path.of(SystemService.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-            return jar.resolveSibling("..").toRealPath();
-        } catch (URISyntaxException invalid) {
-            throw new IOException("cannot find the distribution's directory", invalid);
-        }
+        return CodeLocation.find().resolveSibling("..").toRealPath();
     }
 
     /** @param database {@code passwd} or {@code group} */
@@ -140,12 +133,7 @@ final class SystemService {
     }
 
     private static boolean succeeds(String... command) throws IOException {
-        return new ProcessBuilder(command)
-                        .start()
-                        .onExit()
-                        .join()
-                        .exitValue()
-                == 0;
+        return new ProcessBuilder(command).start().onExit().join().exitValue() == 0;
     }
 
     static void run(String... command) throws IOException, InterruptedException {
