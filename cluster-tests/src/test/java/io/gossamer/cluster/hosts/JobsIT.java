@@ -37,6 +37,7 @@ class JobsIT {
             assertThat(host.run("curl -s -X POST '127.0.0.1:7605/api/v1/jobs/backup/0?cron=61+*+*+*+*'"))
                     .contains("'61' is not a value");
             Await.until("the failure's page", 30, () -> !host.pages("firing").isEmpty());
+            host.run("curl -fsS -X POST 127.0.0.1:7605/api/v1/jobs/export/success");
             assertThat(host.run("curl -fsS -X POST '127.0.0.1:7605/api/v1/jobs/backup/0?every=10s&grace=2s'"))
                     .isEmpty();
             host.start(
@@ -47,10 +48,12 @@ class JobsIT {
 
             Await.until("the missed job's page", 60, () -> host.summaries("firing").stream()
                     .anyMatch(page -> page.startsWith("job_missed")));
-            System.out.println(host.attempt("/mnt/gossamer/bin/gossamer jobs").text());
+            assertThat(host.attempt("/mnt/gossamer/bin/gossamer jobs").text())
+                    .containsPattern("export +failed +- +n2")
+                    .containsPattern("export +ok +- +n3");
             assertThat(host.summaries("resolved")).isEmpty();
             host.run(
-                    "curl -fsS -X POST 127.0.0.1:7605/api/v1/jobs/export/success; /mnt/gossamer/bin/gossamer jobs rm backup");
+                    "curl -fsS -X POST 127.0.0.1:7405/api/v1/jobs/export/success; /mnt/gossamer/bin/gossamer jobs rm backup");
             Await.until("both to resolve", 30, () -> host.summaries("resolved").size() == 2);
             assertThat(host.summaries("firing"))
                     .filteredOn(page -> page.startsWith("job_"))
@@ -58,7 +61,7 @@ class JobsIT {
                             page -> assertThat(page)
                                     .matches("job_failed: Job export failed on n2 at .* \\(exit code 3\\)"),
                             page -> assertThat(page)
-                                    .matches("job_missed: Job backup did not run at .* \\(every 10s\\)"));
+                                    .matches("job_missed: Job backup did not run at .* on n3 \\(every 10s\\)"));
         }
     }
 }

@@ -80,7 +80,7 @@ public final class JobsCommand extends ReadVerb<JobsReply> {
             name = "rm",
             description = {"Forget a job and resolve its alerts.", "Example: gossamer jobs rm backup"})
     public static final class Remove extends ChangeVerb<ChangeReply> {
-        @Parameters(paramLabel = "NAME", description = "Job name.")
+        @Parameters(paramLabel = "NAME", description = "Job name, or NAME/NODE to forget it for one host.")
         String name = "";
 
         @Override

@@ -47,7 +47,7 @@ public final class RunCommand extends Verb {
     @Mixin
     ConnectionOptions connection = new ConnectionOptions();
 
-    @Parameters(index = "0", paramLabel = "NAME", description = "Job name, unique in the mesh.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "Job name.")
     String name = "";
 
     @Parameters(
@@ -71,6 +71,12 @@ public final class RunCommand extends Verb {
             paramLabel = "TIME",
             description = "How late it may be (default: a tenth of its period, from 1m to 1h).")
     String grace = "";
+
+    @Option(
+            names = "--hosts",
+            paramLabel = "each|any",
+            description = "Whether each host that has reported the job must run it (the default), or any one.")
+    String hosts = "";
 
     /** The launcher runs the command itself, because a JVM cannot pass on its arguments, environment and descriptors unchanged. */
     @Option(names = "--report", hidden = true, description = "Run nothing, and report start or this exit code.")
@@ -140,6 +146,7 @@ public final class RunCommand extends Verb {
                 .setEvery(every)
                 .setCron(cron)
                 .setGrace(grace)
+                .setHosts(hosts)
                 .setTimezone(
                         timezone.isEmpty() && !cron.isEmpty()
                                 ? CronZone.ofCaller(terminal().environment())

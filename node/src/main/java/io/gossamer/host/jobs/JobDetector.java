@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Raises {@code job_missed} or {@code job_failed}. An alert's key is the job's name. */
+/** Raises {@code job_missed} or {@code job_failed}. An alert's key is that of the job's record. */
 record JobDetector(HostRule kind, RuleDefinition definition, JobReplica replica) implements Detector {
     @Override
     public String rule() {
@@ -26,19 +26,21 @@ record JobDetector(HostRule kind, RuleDefinition definition, JobReplica replica)
     @Override
     public List<Detection> detect(MeshPicture picture) {
         List<Detection> found = new ArrayList<>();
-        for (JobState job :
-                replica.current(picture.raft().term()).map(JobTable::jobs).orElse(List.of())) {
-            String name = job.record().getName();
+        Optional<JobTable> table = replica.current(picture.raft().term());
+        for (JobState job : table.map(JobTable::jobs).orElse(List.of())) {
+            String name = job.name();
+            String key = jobOf(name, table.orElseThrow(), picture)
+                            .filter(job::equals)
+                            .isPresent()
+                    ? name
+                    : job.key();
             // Labels identify an alert to its receivers, so the node stays as it was when the alert opened.
-            String node = picture.control()
-                    .open(rule(), name)
-                    .map(alert -> alert.getLabelsOrDefault("node", ""))
-                    .orElse(job.node());
+            String node = nodeOfAlert(key, picture).orElse(job.node());
             summary(job, picture.wallUnixMillis())
                     .ifPresent(summary -> found.add(new Detection(
                             new Finding(
                                     rule(),
-                                    name,
+                                    key,
                                     name,
                                     summary,
                                     node.isEmpty() ? Map.of("job", name) : Map.of("job", name, "node", node),
@@ -48,17 +50,25 @@ record JobDetector(HostRule kind, RuleDefinition definition, JobReplica replica)
         return found;
     }
 
+    /** An open alert about a job of any host stays with it when it becomes the job of the alert's host. */
+    private Optional<JobState> jobOf(String key, JobTable table, MeshPicture picture) {
+        return table.job(key).or(() -> nodeOfAlert(key, picture).flatMap(node -> table.job(JobState.key(key, node))));
+    }
+
+    private Optional<String> nodeOfAlert(String key, MeshPicture picture) {
+        return picture.control().open(rule(), key).map(alert -> alert.getLabelsOrDefault("node", ""));
+    }
+
     @Override
     public Verdict judge(MeshPicture picture, String key) {
         Optional<JobTable> table = replica.current(picture.raft().term());
         if (table.isEmpty()) {
             return Verdict.blind();
         }
-        return table.get()
-                .job(key)
+        return jobOf(key, table.get(), picture)
                 .map(job -> summary(job, picture.wallUnixMillis()).isPresent()
                         ? Verdict.blind()
                         : Verdict.cleared(kind == HostRule.JOB_FAILED ? "the job succeeded" : "the job ran"))
-                .orElse(Verdict.over("the job was removed"));
+                .orElse(Verdict.over("the job was removed, or its host has left"));
     }
 }

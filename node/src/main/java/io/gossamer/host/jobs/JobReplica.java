@@ -9,6 +9,9 @@ import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.mirror.HostQuery;
+import io.gossamer.model.Member;
+import io.gossamer.model.MemberState;
+import io.gossamer.model.NodeId;
 import io.gossamer.model.RaftView;
 import io.gossamer.proto.JobRecords;
 import io.gossamer.proto.JobWatchGrpc;
@@ -16,9 +19,11 @@ import io.gossamer.proto.NodeRef;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,7 +85,7 @@ final class JobReplica {
             if (!table.merge(request.getRecordsList(), context.clock().wallMillis()) && !request.getWantAll()) {
                 throw new CallFailure(
                         CallFailure.Kind.CONFLICT,
-                        "the limit of 1,000 jobs is reached",
+                        "the limit of 4,000 jobs is reached, with each host counted",
                         "remove some with `gossamer jobs rm`");
             }
             return save().thenApply(saved -> request.getWantAll() ? table.records() : JobRecords.getDefaultInstance());
@@ -143,6 +148,11 @@ final class JobReplica {
         long now = context.clock().monotonicNanos();
         boolean due = raft.term() != syncedTerm || (table.version() > 0 && now - syncedNanos > SYNC_NANOS);
         if (raft.isLeader() && due && syncing.compareAndSet(false, true)) {
+            // A leader that is new may not know all members yet.
+            if (raft.term() == syncedTerm) {
+                Set<String> hosts = memberNames();
+                table.retireHosts(host -> !hosts.contains(host), context.clock().wallMillis());
+            }
             exchange(table.records().toBuilder().setWantAll(true).build())
                     .thenAccept(all -> {
                         all.replies()
@@ -153,6 +163,16 @@ final class JobReplica {
                     })
                     .whenComplete((done, failure) -> syncing.set(false));
         }
+    }
+
+    /** Of those that have neither left nor been forgotten. */
+    private Set<String> memberNames() {
+        Set<NodeId> departed = replication.control().view().departures().keySet();
+        return membership.view().members().stream()
+                .filter(member -> member.state() != MemberState.LEFT
+                        && (member.state().isCounted() || !departed.contains(member.id())))
+                .map(Member::name)
+                .collect(Collectors.toSet());
     }
 
     /** The table, if this node has read a majority's in the given term. */

@@ -21,12 +21,14 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * A job's record and the times that follow from it. Pure.
+ * The record of a job on one host, or on any host, and the times that follow from it. Pure.
  *
  * @param dueMillis when its next run should begin; absent without a schedule
  * @param deadlineMillis when it counts as missed
  */
 record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineMillis) {
+    static final String ANY_HOST = "any";
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.@-]{0,99}");
     private static final int CRON_MAX = 200;
     /** A run may report a little before its scheduled time, because the job's clock and the node's differ. */
@@ -58,6 +60,11 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
         return new JobState(record, OptionalLong.of(due), OptionalLong.of(deadline));
     }
 
+    /** @param host empty for any host */
+    static String key(String name, String host) {
+        return host.isEmpty() ? name : name + "/" + host;
+    }
+
     static void requireName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
@@ -78,8 +85,12 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
             }
             run.setExitCode(report.getExitCode());
         }
-        JobRecord.Builder record =
-                JobRecord.newBuilder().setName(report.getName()).setCreatedMillis(nowMillis);
+        if (!report.getHosts().matches("|each|any")) {
+            throw new IllegalArgumentException("hosts is each or any");
+        }
+        JobRecord.Builder record = JobRecord.newBuilder()
+                .setName(key(report.getName(), report.getHosts().equals(ANY_HOST) ? "" : node))
+                .setCreatedMillis(nowMillis);
         switch (event) {
             case "start" -> record.setStarted(run);
             case "success", "failure" -> record.setFinished(run);
@@ -161,6 +172,32 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
         return record.hasStarted() || record.hasFinished();
     }
 
+    String key() {
+        return record.getName();
+    }
+
+    String name() {
+        return key().split("/", 2)[0];
+    }
+
+    /** The host whose runs it counts; empty for any host. */
+    String host() {
+        return key().substring(Math.min(key().length(), name().length() + 1));
+    }
+
+    long latestMillis() {
+        return Math.max(record.getStarted().getAtMillis(), record.getFinished().getAtMillis());
+    }
+
+    /** Merged with this record, it removes the job. The node that took the latest report may have a clock that is ahead. */
+    JobRecord removal(long atMillis) {
+        return JobRecord.newBuilder()
+                .setName(key())
+                .setRemovedMillis(Math.max(atMillis, latestMillis()))
+                .build();
+    }
+
+    /** Where its latest run reported, if that was its own host. */
     String node() {
         return (isRunning(record) ? record.getStarted() : record.getFinished()).getNode();
     }
@@ -169,7 +206,7 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
     Optional<String> failure(long nowMillis) {
         JobRecord.Run run = record.getFinished();
         return run.getFailed()
-                ? Optional.of("Job " + record.getName() + " failed"
+                ? Optional.of("Job " + name() + " failed"
                         + (run.getNode().isEmpty() ? "" : " on " + run.getNode()) + " "
                         + Phrases.at(run.getAtMillis(), nowMillis)
                         + (run.hasExitCode() ? " (exit code " + Integer.toUnsignedString(run.getExitCode()) + ")" : ""))
@@ -181,11 +218,13 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
         if (nowMillis <= deadlineMillis.orElse(Long.MAX_VALUE)) {
             return Optional.empty();
         }
-        return Optional.of("Job " + record.getName()
+        String where = host().isEmpty() ? "" : " on " + host();
+        return Optional.of("Job " + name()
                 + (isRunning(record)
-                        ? " started " + Phrases.at(record.getStarted().getAtMillis(), nowMillis)
+                        ? " started " + Phrases.at(record.getStarted().getAtMillis(), nowMillis) + where
                                 + " and has not finished"
-                        : " did not run " + Phrases.at(dueMillis.orElseThrow(), nowMillis) + " (" + schedule() + ")"));
+                        : " did not run " + Phrases.at(dueMillis.orElseThrow(), nowMillis) + where + " (" + schedule()
+                                + ")"));
     }
 
     private String schedule() {
@@ -200,7 +239,7 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
 
     Job toJob(long nowMillis) {
         Job.Builder job = Job.newBuilder()
-                .setName(record.getName())
+                .setName(name())
                 .setNode(node())
                 .setSchedule(schedule())
                 .setState(

@@ -8,12 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** The jobs that one node knows, including removed ones, so that a stale copy cannot bring those back. Thread-safe. */
 final class JobTable {
-    static final int JOBS_MAX = 1_000;
+    /** A job counts once for each host. All records must fit the megabyte of their file. */
+    static final int JOBS_MAX = 4_000;
 
-    private static final int RECORDS_MAX = 1_500;
+    private static final int RECORDS_MAX = 4_500;
     private static final long REMOVED_KEPT_MILLIS = Duration.ofDays(30).toMillis();
 
     private final Map<String, JobState> states = new TreeMap<>();
@@ -37,6 +40,7 @@ final class JobTable {
             } else {
                 states.put(record.getName(), state);
                 version++;
+                joinForms(state);
             }
         }
         states.values().stream()
@@ -52,12 +56,45 @@ final class JobTable {
         return room;
     }
 
+    /** A host that has changed between reporting for itself and for any host continues its job, and leaves none behind that would be missed. */
+    private void joinForms(JobState changed) {
+        JobState shared = states.get(changed.name());
+        JobState own = states.get(JobState.key(changed.name(), changed.node()));
+        if (changed.node().isEmpty()
+                || shared == null
+                || own == null
+                || !own.exists()
+                || !shared.node().equals(own.host())) {
+            return;
+        }
+        boolean ownIsNewer = own.latestMillis() >= shared.latestMillis();
+        JobState newer = ownIsNewer ? own : shared;
+        JobState older = ownIsNewer ? shared : own;
+        JobRecord inherited = older.record().toBuilder().clearRemovedMillis().build();
+        states.put(newer.key(), JobState.of(JobState.merge(newer.record(), inherited)));
+        states.put(older.key(), JobState.of(older.removal(0)));
+    }
+
+    /** Removes the jobs of hosts that are gone, once another host has run them. Until then they can be missed, as nobody runs them. */
+    synchronized void retireHosts(Predicate<String> isGone, long nowMillis) {
+        Map<String, Long> latest =
+                jobs().stream().collect(Collectors.toMap(JobState::name, JobState::latestMillis, Math::max));
+        merge(
+                jobs().stream()
+                        .filter(job -> !job.host().isEmpty()
+                                && isGone.test(job.host())
+                                && job.latestMillis() < latest.getOrDefault(job.name(), 0L))
+                        .map(job -> job.removal(nowMillis))
+                        .toList(),
+                nowMillis);
+    }
+
     synchronized List<JobState> jobs() {
         return states.values().stream().filter(JobState::exists).toList();
     }
 
-    synchronized Optional<JobState> job(String name) {
-        return Optional.ofNullable(states.get(name)).filter(JobState::exists);
+    synchronized Optional<JobState> job(String key) {
+        return Optional.ofNullable(states.get(key)).filter(JobState::exists);
     }
 
     synchronized JobRecords records() {

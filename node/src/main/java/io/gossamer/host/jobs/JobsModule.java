@@ -1,6 +1,5 @@
 package io.gossamer.host.jobs;
 
-import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.service.ReplicationModule;
@@ -17,6 +16,7 @@ import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.inventory.HostRule;
+import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.Job;
 import io.gossamer.proto.JobRecord;
@@ -24,7 +24,9 @@ import io.gossamer.proto.JobRecords;
 import io.gossamer.proto.JobReport;
 import io.gossamer.proto.JobWatchGrpc;
 import io.gossamer.proto.JobsReply;
+import io.gossamer.text.Escape;
 import io.netty.handler.codec.http.HttpMethod;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -32,7 +34,7 @@ import java.util.stream.Stream;
 
 /** Takes the reports of scheduled jobs on any node, and alerts on those that fail or do not run. */
 public final class JobsModule implements NodeModule {
-    private static final List<String> PARAMETERS = List.of("every", "cron", "timezone", "grace");
+    private static final List<String> PARAMETERS = List.of("every", "cron", "timezone", "grace", "hosts");
 
     private final NodeContext context;
     private final DetectorRegistry rules;
@@ -98,6 +100,7 @@ public final class JobsModule implements NodeModule {
                 .setEvery(call.parameter("every").orElse(""))
                 .setCron(call.parameter("cron").orElse(""))
                 .setTimezone(call.parameter("timezone").orElse(""))
+                .setHosts(call.parameter("hosts").orElse(""))
                 .setGrace(call.parameter("grace").orElse(""));
         String event = call.variable("event");
         if (event.matches("\\d{1,3}")) {
@@ -121,6 +124,7 @@ public final class JobsModule implements NodeModule {
                         .clearCron()
                         .clearGrace()
                         .clearTimezone()
+                        .setHosts(report.getHosts().equals(JobState.ANY_HOST) ? JobState.ANY_HOST : "")
                         .build(),
                 node,
                 now);
@@ -140,38 +144,46 @@ public final class JobsModule implements NodeModule {
                 .thenApply(all -> ChangeReply.newBuilder().setText("Recorded.").build());
     }
 
-    private CompletableFuture<JobsReply> list() {
-        return replica.exchange(JobRecords.newBuilder().setWantAll(true).build())
-                .thenApply(all -> {
-                    long now = context.clock().wallMillis();
-                    JobTable merged = new JobTable();
-                    all.replies().forEach(reply -> merged.merge(reply.getRecordsList(), now));
-                    return JobsReply.newBuilder()
-                            .addAllJobs(merged.jobs().stream()
-                                    .map(job -> job.toJob(now))
-                                    .toList())
-                            .addAllUnreached(all.unreached())
-                            .build();
-                });
+    private CompletableFuture<HostQuery.Replies<JobRecords>> readAll() {
+        return replica.exchange(JobRecords.newBuilder().setWantAll(true).build());
     }
 
+    private List<JobState> jobsIn(HostQuery.Replies<JobRecords> all) {
+        JobTable merged = new JobTable();
+        all.replies()
+                .forEach(reply ->
+                        merged.merge(reply.getRecordsList(), context.clock().wallMillis()));
+        return merged.jobs();
+    }
+
+    private CompletableFuture<JobsReply> list() {
+        return readAll().thenApply(all -> JobsReply.newBuilder()
+                .addAllJobs(jobsIn(all).stream()
+                        .map(job -> job.toJob(context.clock().wallMillis()))
+                        .sorted(Comparator.comparing(Job::getName))
+                        .toList())
+                .addAllUnreached(all.unreached())
+                .build());
+    }
+
+    /** @param name that of a job on all hosts, or NAME/NODE */
     private CompletableFuture<ChangeReply> remove(String name) {
-        JobState.requireName(name);
-        return list().thenCompose(known -> {
-                    Job job = known.getJobsList().stream()
-                            .filter(each -> each.getName().equals(name))
-                            .findFirst()
-                            .orElseThrow(() -> new CallFailure(
-                                    CallFailure.Kind.NOT_FOUND,
-                                    "no job is named '" + name + "'",
-                                    "`gossamer jobs` lists them"));
-                    // The node that took the latest report may have a clock that is ahead.
-                    long at = Math.max(
-                            context.clock().wallMillis(),
-                            Math.max(Timestamps.toMillis(job.getStarted()), Timestamps.toMillis(job.getFinished())));
-                    return replica.exchange(JobRecords.newBuilder()
-                            .addRecords(JobRecord.newBuilder().setName(name).setRemovedMillis(at))
-                            .build());
+        JobState.requireName(name.split("/", 2)[0]);
+        return readAll()
+                .thenCompose(all -> {
+                    List<JobRecord> removals = jobsIn(all).stream()
+                            .filter(job -> job.name().equals(name)
+                                    || JobState.key(job.name(), job.node()).equals(name))
+                            .map(job -> job.removal(context.clock().wallMillis()))
+                            .toList();
+                    if (removals.isEmpty()) {
+                        throw new CallFailure(
+                                CallFailure.Kind.NOT_FOUND,
+                                "no job is named '" + Escape.truncate(Escape.line(name), 200) + "'",
+                                "`gossamer jobs` lists them");
+                    }
+                    return replica.exchange(
+                            JobRecords.newBuilder().addAllRecords(removals).build());
                 })
                 .thenApply(all -> ChangeReply.newBuilder()
                         .setText("Removed job " + name + ".")

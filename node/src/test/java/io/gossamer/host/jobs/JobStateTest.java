@@ -34,7 +34,7 @@ class JobStateTest {
     }
 
     private Optional<String> miss(String time) {
-        return table.job("backup").orElseThrow().miss(at(time));
+        return table.job("backup/db-1").orElseThrow().miss(at(time));
     }
 
     @ParameterizedTest
@@ -85,7 +85,7 @@ class JobStateTest {
     void aRunIsMissedAfterItsGraceEvenIfTheLastOneReportedALittleEarly() {
         report(NIGHTLY, "success", "01T01:59:58");
         assertThat(miss("02T02:59:00")).isEmpty();
-        assertThat(miss("02T03:01:00")).contains("Job backup did not run at 02:00 UTC (0 2 * * * UTC)");
+        assertThat(miss("02T03:01:00")).contains("Job backup did not run at 02:00 UTC on db-1 (0 2 * * * UTC)");
     }
 
     @Test
@@ -94,17 +94,19 @@ class JobStateTest {
         report(NIGHTLY, "start", "02T02:00:00");
         assertThat(miss("02T23:00:00")).isEmpty();
         report(NIGHTLY, "start", "03T02:00:00");
-        assertThat(miss("03T03:01:00")).contains("Job backup started at 02:00 UTC and has not finished");
+        assertThat(miss("03T03:01:00")).contains("Job backup started at 02:00 UTC on db-1 and has not finished");
     }
 
     @Test
     void copiesAgreeInAnyOrderAndARemovedJobReturnsWithoutItsPast() {
         List<JobRecord> records = new ArrayList<>(List.of(
-                JobState.recordOf(NIGHTLY.toBuilder().setExitCode(3).build(), "a", 1_000),
+                JobState.recordOf(
+                        NIGHTLY.toBuilder().setHosts("any").setExitCode(3).build(), "a", 1_000),
                 JobRecord.newBuilder().setName("backup").setRemovedMillis(2_000).build(),
                 JobState.recordOf(
                         JobReport.newBuilder()
                                 .setName("backup")
+                                .setHosts("any")
                                 .setEvent("start")
                                 .build(),
                         "b",
@@ -126,7 +128,62 @@ class JobStateTest {
     @Test
     void aJobThatRunsAtBootCanFailButIsNeverMissed() {
         report(NIGHTLY.toBuilder().setCron("@reboot").setTimezone("UTC").build(), "failure", "01T02:00:00");
-        assertThat(table.job("backup").orElseThrow().failure(at("01T02:00:01"))).isPresent();
+        assertThat(table.job("backup/db-1").orElseThrow().failure(at("01T02:00:01")))
+                .isPresent();
         assertThat(miss("30T00:00:00")).isEmpty();
+    }
+
+    private void reportOn(String node, JobReport report, String event, String time) {
+        table.merge(List.of(JobState.recordOf(report.toBuilder().setEvent(event).build(), node, at(time))), at(time));
+    }
+
+    private List<String> states(String time) {
+        return table.jobs().stream()
+                .map(job -> job.toJob(at(time)))
+                .map(job -> job.getName() + " " + job.getNode() + " " + job.getState())
+                .toList();
+    }
+
+    @Test
+    void oneHostsSuccessHidesNeitherTheFailureNorTheMissedRunOfAnother() {
+        reportOn("a", NIGHTLY, "failure", "01T02:00:01");
+        reportOn("b", NIGHTLY, "success", "01T02:00:02");
+        assertThat(states("01T03:00:00")).containsExactly("backup a failed", "backup b ok");
+        reportOn("b", NIGHTLY, "success", "02T02:00:02");
+        assertThat(states("02T04:00:00")).containsExactly("backup a missed", "backup b ok");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, b, any", "'', '', each"})
+    void aJobMayMoveIfItSaysSoOrReportsFromElsewhere(String first, String second, String hosts) {
+        JobReport moving = NIGHTLY.toBuilder().setHosts(hosts).build();
+        reportOn(first, moving, "failure", "01T02:00:01");
+        reportOn(second, moving, "success", "02T02:00:01");
+        assertThat(states("02T04:00:00")).containsExactly("backup " + second + " ok");
+    }
+
+    /** Earlier releases stored every job as one of any host. */
+    @ParameterizedTest
+    @CsvSource({"any, each", "each, any"})
+    void aHostThatChangesTheFormKeepsItsScheduleAndFailure(String before, String after) {
+        reportOn("a", NIGHTLY.toBuilder().setHosts(before).build(), "failure", "01T02:00:01");
+        List<JobRecord> stale = table.records().getRecordsList();
+        JobReport bare = NIGHTLY.toBuilder().clearCron().setHosts(after).build();
+        reportOn("a", bare, "start", "02T02:00:00");
+        assertThat(states("02T02:00:01")).containsExactly("backup a failed");
+        reportOn("a", bare, "success", "02T02:00:02");
+        table.merge(stale, at("02T02:00:03"));
+        assertThat(states("02T04:00:00")).containsExactly("backup a ok");
+        assertThat(states("03T04:00:00")).containsExactly("backup a missed");
+    }
+
+    @Test
+    void aHostThatIsGoneCountsUntilAnotherRunsItsJob() {
+        reportOn("old", NIGHTLY, "success", "01T02:00:01");
+        table.retireHosts("old"::equals, at("02T04:00:00"));
+        assertThat(states("02T04:00:00")).containsExactly("backup old missed");
+        reportOn("new", NIGHTLY, "success", "03T02:00:01");
+        table.retireHosts("old"::equals, at("03T02:00:20"));
+        assertThat(states("03T04:00:00")).containsExactly("backup new ok");
     }
 }
