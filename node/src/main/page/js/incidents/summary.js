@@ -14,7 +14,7 @@ const PREDICATES = {
   shared_down: "is cut", shared_loss: "loses packets", shared_rtt: "is slow", mtu_black_hole: "drops large packets",
   class_lost: "drops a traffic class", class_remarked: "re-marks a traffic class", alone: "hears no other host",
   target_down: "is down", target_unreachable_from: "is unreachable from some hosts", target_latency: "is slow", certificate_expiring: "has an expiring certificate",
-  program_down: "is down", program_crash_loop: "keeps crashing", program_stuck: "is stuck", program_descriptors: "is out of file descriptors",
+  program_down: "is down", program_crash_loop: "keeps crashing", program_exited: "has exited", program_stuck: "is stuck", program_descriptors: "is out of file descriptors",
   error_flood: "keeps logging an error",
   host_disk_full: "is full", host_disk_filling: "is filling up", host_read_only: "is read-only", host_memory: "is short of memory", host_cpu: "is short of CPU",
   host_io: "waits for its disks", host_clock: "has a wrong clock", host_blind: "is not fully watched", unit_failed: "failed", job_failed: "failed", job_missed: "did not run",

@@ -74,6 +74,7 @@ public final class RuleNames {
             .rule("host_blind", Map.of("sustain_seconds", SECONDS))
             .rule("program_down")
             .rule("program_crash_loop")
+            .rule("program_exited")
             .rule("program_stuck")
             .rule("program_descriptors")
             .rule("error_flood")

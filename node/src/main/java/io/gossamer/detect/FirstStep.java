@@ -82,7 +82,7 @@ public final class FirstStep {
             case "link_down", "shared_down", "partition" -> "Check the firewalls and routes between these hosts.";
             case "link_loss", "shared_loss", "link_rtt", "shared_rtt" ->
                 "Check the interfaces and queues on this path for errors and congestion.";
-            case "program_down", "program_crash_loop", "unit_failed" ->
+            case "program_down", "program_crash_loop", "program_exited", "unit_failed" ->
                 "Read the log of " + subject + " to see why it ended.";
             case "program_stuck" -> "Resume or restart " + subject + ".";
             case "program_descriptors" -> "Restart " + subject + ", or raise its limit of open files.";

@@ -61,6 +61,11 @@ public enum HostRule {
             Map.of()),
     PROGRAM_CRASH_LOOP(
             "critical", 10, "an established server or a systemd service crashed three times in five minutes", Map.of()),
+    PROGRAM_EXITED(
+            "warning",
+            10,
+            "an established server ended for an unknown reason and stays away, or keeps ending",
+            Map.of()),
     PROGRAM_STUCK("critical", 10, "an established server does not accept connections", Map.of()),
     PROGRAM_DESCRIPTORS("critical", 10, "an established server has run out of file descriptors", Map.of()),
     ERROR_FLOOD("warning", 60, "a followed program keeps logging a new error", Map.of()),

@@ -36,7 +36,10 @@ public final class ExitReasons {
     public List<HostCondition> addTo(List<HostCondition> conditions, long nowMillis) {
         reasons.keySet().retainAll(conditions.stream().map(HostCondition::getId).toList());
         return conditions.stream()
-                .map(each -> List.of(HostRule.PROGRAM_DOWN.label(), HostRule.PROGRAM_CRASH_LOOP.label())
+                .map(each -> List.of(
+                                        HostRule.PROGRAM_DOWN.label(),
+                                        HostRule.PROGRAM_CRASH_LOOP.label(),
+                                        HostRule.PROGRAM_EXITED.label())
                                 .contains(each.getRule())
                         ? explained(each, nowMillis)
                         : each)

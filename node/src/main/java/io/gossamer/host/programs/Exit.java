@@ -45,6 +45,11 @@ record Exit(Kind kind, String detail) {
             return false;
         }
 
+        /** Whether it is a container that its platform replaces, or whose engine is watched. */
+        default boolean isKnownToPlatform(Scope scope) {
+            return !scope.pod().isEmpty();
+        }
+
         /** Whether its pod has been deleted, or the alerts about workloads speak for it. */
         default boolean isLeftToPlatform(Scope scope) {
             return false;

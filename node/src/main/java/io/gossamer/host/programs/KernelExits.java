@@ -119,6 +119,19 @@ final class KernelExits implements Exit.Source, AutoCloseable {
     }
 
     @Override
+    public boolean isKnownToPlatform(Scope scope) {
+        return !scope.pod().isEmpty() || pods.find(scope.container()).isPresent();
+    }
+
+    /** Whether systemd says that its unit was stopped or has failed. */
+    boolean hasUnitEnded(Scope scope) {
+        return hasSystemd
+                && !scope.unit().isEmpty()
+                && !scope.isSession()
+                && Exit.ofUnit(askSystemd(scope.unit())).kind() != Exit.Kind.UNKNOWN;
+    }
+
+    @Override
     public boolean isInTroubleOnPlatform(Scope scope) {
         return pods.areWatched() && pods.isInTrouble(scope.platformId());
     }

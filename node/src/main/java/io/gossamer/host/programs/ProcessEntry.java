@@ -18,6 +18,7 @@ final class ProcessEntry {
     Optional<PublishedPort> published = Optional.empty();
 
     char state;
+    boolean hasTerminal;
     long cpuTicks;
     long residentPages;
     int uid;

@@ -185,6 +185,7 @@ final class ProcessTable {
         }
         process.state = state;
         process.parent = (int) fields[4];
+        process.hasTerminal = fields[7] != 0;
         process.forked = (fields[9] & FORKED_WITHOUT_EXEC) != 0;
         process.cpuTicks = fields[14] + fields[15];
         process.residentPages = fields[24];

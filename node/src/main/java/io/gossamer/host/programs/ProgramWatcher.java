@@ -80,6 +80,7 @@ public final class ProgramWatcher implements AutoCloseable {
     private final InstanceNames instances;
     private List<ProcessEntry> namedRoots = List.of();
     private final ServerTracker tracker;
+    private final ServerFile serverFile;
     private final Optional<UnitTracker> units;
     private List<ProgramProblem> problems = List.of();
     private volatile List<FailedUnit> failedUnits = List.of();
@@ -155,7 +156,14 @@ public final class ProgramWatcher implements AutoCloseable {
                 this::name,
                 port -> port >= first && port <= last && port != 50_051,
                 this::recordChange);
+        serverFile = new ServerFile(dataDirectory, bootIdentity());
         fullScanNanos = clock.monotonicNanos() - FULL_PERIOD.toNanos();
+    }
+
+    /** A container shares its kernel's boot id, so the start time of the first process counts too. */
+    private String bootIdentity() {
+        String[] stat = proc.text("1/stat").replaceFirst("(?s).*\\) ", "").split(" ", -1);
+        return proc.text("sys/kernel/random/boot_id").strip() + " " + (stat.length > 19 ? stat[19] : "");
     }
 
     private void listSockets(int states, Consumer<TcpSocket> each) throws IOException {
@@ -249,10 +257,15 @@ public final class ProgramWatcher implements AutoCloseable {
                 .anyMatch(network -> network.listeners().size() >= SocketLimits.LISTENERS_MAX)) {
             limits.listenersCut.incrementAndGet();
         }
+        boolean first = scannedMillis == 0;
         scannedMillis = clock.wallMillis();
         ServerTracker.Scan scan = new ServerTracker.Scan(current, now, scannedMillis, full, isDuringOomKill(now));
         nameInstances(listening, full);
         tracker.update(listening, discovery.families(), scan);
+        if (first) {
+            tracker.recall(serverFile.load(), exits::hasUnitEnded, now);
+        }
+        serverFile.save(tracker.established());
         problems = units.map(all -> all.update(tracker.servers(), tracker.problems(), scan))
                 .orElseGet(tracker::problems);
         failedUnits = units.map(UnitTracker::failedDaemons).orElse(List.of()).stream()
@@ -569,7 +582,7 @@ public final class ProgramWatcher implements AutoCloseable {
         }
         if (!exits.seesAllExits()) {
             reply.addNotes(
-                    "Before Linux 6.15, only systemd can tell a planned stop from a crash. Other servers page only if a service or target suffers, or if they are in host.programs.expected.");
+                    "Before Linux 6.15, only systemd can tell a planned stop from a crash. Another server that ends raises only a warning, unless a service or target suffers, or it is in host.programs.expected.");
         }
         failure().ifPresent(reply::addNotes);
         return reply.build();
@@ -709,7 +722,7 @@ public final class ProgramWatcher implements AutoCloseable {
 
     private static String state(Server server) {
         if (server.listening == null) {
-            return server.problem == null && (server.exit == null || server.exit.kind() != Exit.Kind.CRASH)
+            return !server.isFailing() && (server.exit == null || server.exit.kind() != Exit.Kind.CRASH)
                     ? "stopped"
                     : "down";
         }

@@ -42,7 +42,7 @@ final class Server {
     final Set<Integer> calledPorts = new HashSet<>();
 
     boolean ownNetwork;
-    /** Where it last listened; null if it is known only from an alert. */
+    /** Where it last listened; null if it is known only from an alert, or was recalled. */
     @Nullable
     Network network;
     /** The user of its main process, or else of its listener; -1 if unknown. */
@@ -79,6 +79,11 @@ final class Server {
 
     final Deque<Long> crashNanos = new ArrayDeque<>();
     Exit lastCrash = Exit.UNKNOWN;
+    /** Its recent exits that may have been crashes or restarts. */
+    final Deque<Long> unknownExitNanos = new ArrayDeque<>();
+
+    /** Whether it was established when this daemon last ran, and was gone at its start. */
+    boolean recalled;
 
     final AcceptQueue queue = new AcceptQueue();
     /** When the process was last seen not suspended. */
@@ -108,6 +113,16 @@ final class Server {
         } else if (ownNetwork && ports.size() == 1) {
             calledPorts.addAll(ports);
         }
+    }
+
+    /** Whether it has an alert that is more than the warning of an unexplained exit. */
+    boolean isFailing() {
+        return problem != null && !problem.isWarning();
+    }
+
+    /** Whether somebody runs it in the terminal of a login, and so sees it end. */
+    boolean isAttended() {
+        return scope.isSession() && (process == null ? !recalled : process.hasTerminal);
     }
 
     boolean matches(List<String> patterns) {

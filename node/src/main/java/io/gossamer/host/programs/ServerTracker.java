@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,6 +48,9 @@ final class ServerTracker {
     private static final long SUSPENDED_NANOS = Duration.ofSeconds(12).toNanos();
     private static final long LOOP_WINDOW_NANOS = Duration.ofMinutes(5).toNanos();
     private static final int LOOP_CRASHES = 3;
+    /** More than somebody who edits a configuration usually needs. */
+    private static final int LOOP_UNKNOWN_EXITS = 5;
+
     private static final long RECOVERY_NANOS = Duration.ofSeconds(20).toNanos();
     /** A stopped server is listed, and can return as the same one, for this long. */
     private static final long STOPPED_KEPT_NANOS = Duration.ofHours(1).toNanos();
@@ -55,6 +59,8 @@ final class ServerTracker {
     private static final String WORKER_LABEL = "worker";
 
     private static final Pattern WORKER = Pattern.compile("(\\d{1,9}):(\\d{1,18})");
+
+    private static final String UNEXPLAINED = ", for an unknown reason, and is not back";
 
     /** The circumstances of one scan. */
     record Scan(HostWatchConfig config, long nanos, long millis, boolean full, boolean oomKill) {}
@@ -208,9 +214,9 @@ final class ServerTracker {
                         && areRandom(server.ports)
                         && areRandom(listening.ports())
                         && server.name.equals(names.apply(family)));
-        if (server.network == null) { // known only from its alert
+        if (server.network == null) { // known only from before this daemon started
             return samePort
-                    && server.problem != null
+                    && (server.problem != null || server.recalled)
                     && (family == null
                             ? server.id.equals("port:" + listening.ports().first())
                             : server.name.equals(names.apply(family)));
@@ -413,6 +419,8 @@ final class ServerTracker {
             if (server.resumedLoop) {
                 server.troubleNanos = scan.nanos();
             }
+        } else if (isUnexplained(server, exit)) {
+            server.unknownExitNanos.add(server.lostNanos);
         }
         if (server.established) {
             transitions.accept(new Transition(server, exit, atMillis, true));
@@ -430,10 +438,15 @@ final class ServerTracker {
             case CRASH -> true;
             case PLANNED -> false;
             case UNKNOWN ->
-                server.problem != null
+                server.isFailing()
                         || server.matches(scan.config().expected())
                         || (exits.isKubernetesDown() && scan.nanos() - server.lostNanos <= PATIENCE_NANOS);
         };
+    }
+
+    /** Whether an exit may have been a crash that nothing else reports. */
+    private boolean isUnexplained(Server server, Exit exit) {
+        return exit.kind() == Exit.Kind.UNKNOWN && !server.isAttended() && !exits.isKnownToPlatform(server.scope);
     }
 
     private void lost(Server server, Map<Server, Discovery.Listening> matched, Scan scan) {
@@ -515,6 +528,7 @@ final class ServerTracker {
 
     private void judge(Server server, Scan scan) {
         server.crashNanos.removeIf(at -> scan.nanos() - at > LOOP_WINDOW_NANOS);
+        server.unknownExitNanos.removeIf(at -> scan.nanos() - at > LOOP_WINDOW_NANOS);
         server.resumedLoop &= server.problem != null;
         if (!server.established
                 || server.matches(scan.config().ignored())
@@ -524,13 +538,14 @@ final class ServerTracker {
             return;
         }
         if (server.network == null) {
-            return; // known only from its alert, which stays as it is
+            judgeUnseen(server, scan);
+            return;
         }
         ProgramProblem earlier = server.problem;
         ProgramProblem found = server.listening == null ? absence(server, scan) : malfunction(server, scan);
         if (found != null) {
             server.troubleNanos = scan.nanos();
-            server.problem = earlier == null
+            server.problem = earlier == null || (earlier.isWarning() && !found.isWarning())
                     ? found
                     : new ProgramProblem(
                             earlier.condition().toBuilder()
@@ -545,8 +560,23 @@ final class ServerTracker {
         } else if (earlier != null && isLeftToWorker(server, earlier.condition())) {
             server.troubleNanos = scan.nanos(); // its main process crashed before this daemon started
         } else if (scan.nanos() - server.troubleNanos
-                >= (server.crashNanos.size() > 1 || server.resumedLoop ? PATIENCE_NANOS : RECOVERY_NANOS)) {
+                >= (server.crashNanos.size() + server.unknownExitNanos.size() > 1 || server.resumedLoop
+                        ? PATIENCE_NANOS
+                        : RECOVERY_NANOS)) {
             server.problem = null;
+        }
+    }
+
+    /** A server that has not listened since this daemon started keeps its alert as it is. {@link #findMissing} reports an expected one. */
+    private void judgeUnseen(Server server, Scan scan) {
+        if (server.isFailing()) {
+            return;
+        }
+        if (server.matches(scan.config().expected())) {
+            remove(server);
+        } else if (server.recalled && server.problem == null && scan.nanos() - server.lostNanos >= PATIENCE_NANOS) {
+            String text = "exited while Gossamer was stopped" + UNEXPLAINED;
+            server.problem = problem(HostRule.PROGRAM_EXITED, server, text, server.lostNanos, Exit.KILLED);
         }
     }
 
@@ -585,13 +615,15 @@ final class ServerTracker {
                     : null;
         }
         if (!isFailure(server, exit, scan) || (exit.kind() == Exit.Kind.UNKNOWN && server.scope.isSession())) {
-            return expected && lostFor >= PATIENCE_NANOS
-                    ? problem(
-                            HostRule.PROGRAM_DOWN,
-                            server,
-                            "was stopped " + at + ", but is expected to run",
-                            server.lostNanos,
-                            Exit.KILLED)
+            if (lostFor < PATIENCE_NANOS) {
+                return null;
+            }
+            if (expected) {
+                String text = "was stopped " + at + ", but is expected to run";
+                return problem(HostRule.PROGRAM_DOWN, server, text, server.lostNanos, Exit.KILLED);
+            }
+            return isUnexplained(server, exit)
+                    ? problem(HostRule.PROGRAM_EXITED, server, "exited " + at + UNEXPLAINED, server.lostNanos, exit)
                     : null;
         }
         if (lostFor < (exit.kind() == Exit.Kind.CRASH ? CRASH_GRACE_NANOS : UNKNOWN_GRACE_NANOS)) {
@@ -639,6 +671,11 @@ final class ServerTracker {
                     + " times in 5 minutes" + inParentheses(server.lastCrash);
             return problem(HostRule.PROGRAM_CRASH_LOOP, server, text, server.crashNanos.getFirst(), server.lastCrash);
         }
+        if (server.unknownExitNanos.size() >= LOOP_UNKNOWN_EXITS
+                && scan.nanos() - server.unknownExitNanos.getLast() < RECOVERY_NANOS) {
+            String text = "keeps exiting: " + server.unknownExitNanos.size() + " times in 5 minutes";
+            return problem(HostRule.PROGRAM_EXITED, server, text, server.unknownExitNanos.getFirst(), Exit.UNKNOWN);
+        }
         return null;
     }
 
@@ -655,7 +692,8 @@ final class ServerTracker {
         HostCondition condition = rule.condition(server.id, subject, subject + " " + text)
                 .putLabels("program", server.name)
                 .putLabels("ports", server.portList())
-                .putAllLabels(unitLabel(server.scope))
+                // A warning must not speak for its unit, whose failure is critical.
+                .putAllLabels(rule == HostRule.PROGRAM_EXITED ? Map.of() : unitLabel(server.scope))
                 .putAllLabels(workerLabel(server))
                 .build();
         return new ProgramProblem(
@@ -702,6 +740,48 @@ final class ServerTracker {
             }
         }
         missing = found;
+    }
+
+    /** The servers whose end would be a loss, for {@link #recall} after a restart of the daemon. Containers have their platforms. */
+    List<ServerFile.Entry> established() {
+        return servers.values().stream()
+                .filter(server -> server.established
+                        && server.scope.container().isEmpty()
+                        && !server.ownNetwork
+                        && !server.isAttended()
+                        && !Exit.PLANNED.equals(server.exit)
+                        && !areRandom(server.ports))
+                .map(server -> new ServerFile.Entry(
+                        server.id, server.name, server.command, server.scope.path(), List.copyOf(servicePorts(server))))
+                .toList();
+    }
+
+    /**
+     * Takes over the servers of the daemon's last run, after the first scan.
+     *
+     * @param explained whether something else knows why a server is gone
+     */
+    void recall(List<ServerFile.Entry> entries, Predicate<Scope> explained, long nowNanos) {
+        for (ServerFile.Entry entry : entries) {
+            List<Server> present = servers.values().stream()
+                    .filter(server -> server.id.equals(entry.id())
+                            || (server.listening != null
+                                    && !server.ownNetwork
+                                    && !Collections.disjoint(server.ports, entry.ports())))
+                    .toList();
+            present.forEach(server -> server.established |= server.id.equals(entry.id()));
+            Scope scope = Scope.of(entry.group(), 0);
+            if (present.isEmpty() && servers.size() < SERVERS_MAX && !explained.test(scope)) {
+                Server server = new Server(entry.id(), entry.name());
+                server.command = entry.command();
+                server.scope = scope;
+                server.ports.addAll(entry.ports());
+                server.established = true;
+                server.recalled = true;
+                server.lostNanos = nowNanos;
+                servers.put(server.id, server);
+            }
+        }
     }
 
     /** Takes over an alert that was raised before this daemon started, so that it stays open until the program is well. */

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** The properties of one systemd unit, as {@code systemctl show} prints them. */
 record UnitState(Map<String, String> properties) {
     static final String PROPERTIES =
-            "Id,ActiveState,SubState,Result,ExecMainStatus,ExecMainExitTimestampMonotonic,Type,Transient,TriggeredBy,BindsTo,SuccessExitStatus";
+            "Id,ActiveState,SubState,Result,ExecMainStatus,ExecMainExitTimestampMonotonic,Type,Transient,TriggeredBy,BindsTo,RequiredBy,SuccessExitStatus";
 
     /** Sessions, consoles, and the instances that a socket starts for each connection. */
     private static final Pattern SHORT_LIVED =

@@ -111,6 +111,9 @@ final class UnitTracker {
     /** The programs that each server's alert first named as stopped with it, by the alert's id. Labels must not change. */
     private final Map<String, String> firstNamed = new HashMap<>();
 
+    /** The services that require a failed unit, and do not run. */
+    private Set<String> unstarted = Set.of();
+
     private OptionalLong polledNanos = OptionalLong.empty();
     private int failedPolls;
     private volatile String failure = "";
@@ -197,6 +200,17 @@ final class UnitTracker {
                     .toList();
             units.keySet().retainAll(all.stream().map(UnitState::name).collect(Collectors.toSet()));
             all.forEach(state -> follow(state.name(), now).state = state);
+            unstarted = manager
+                    .show(failed.stream()
+                            .flatMap(state -> state.words("RequiredBy").stream())
+                            .filter(name -> name.endsWith(".service"))
+                            .distinct()
+                            .limit(UNITS_MAX)
+                            .toList())
+                    .stream()
+                    .filter(state -> state.isDaemon() && state.is("inactive"))
+                    .map(UnitState::name)
+                    .collect(Collectors.toSet());
             failedPolls = 0;
             failure = failed.size() > UNITS_MAX
                     ? "Only " + UNITS_MAX + " failed units are watched. See `systemctl --failed`."
@@ -379,9 +393,16 @@ final class UnitTracker {
     private HostCondition explained(HostCondition.Builder condition, Unit unit) {
         List<String> lines = unit.stoppedBy.isEmpty() ? journal.lastLines(unit.name) : List.of();
         String others = stoppedWith(unit.name, other -> other.name);
+        String waiting = unit.state.words("RequiredBy").stream()
+                .filter(name ->
+                        unstarted.contains(name) && !List.of(others.split(", ")).contains(name))
+                .sorted()
+                .limit(5)
+                .collect(Collectors.joining(", "));
         return condition
                 .setSummary(condition.getSummary()
                         + (others.isEmpty() ? "" : "; " + others + " stopped with it")
+                        + (waiting.isEmpty() ? "" : "; " + waiting + " cannot start without it")
                         + LastLines.ending(lines))
                 .clearEvidence()
                 .addAllEvidence(lines.stream().distinct().toList())

@@ -38,6 +38,7 @@ final class FakeHost implements Exit.Source {
     private long inode = 5_000;
     long socketCgroup;
     boolean kubernetesDown;
+    String bootAfterRestart = "boot";
 
     FakeHost(Path root) {
         this.root = root;
@@ -45,12 +46,16 @@ final class FakeHost implements Exit.Source {
         startDaemon();
     }
 
-    /** Forgets all that was learned, scans for 20 s, and then takes over the alerts that were open. */
+    /** Forgets all that was not saved, scans for 20 s, and then takes over the alerts that were open. */
     void restartDaemon() throws IOException {
         List<HostCondition> open =
                 tracker.problems().stream().map(ProgramProblem::condition).toList();
+        new ServerFile(root, "boot").save(tracker.established());
         startDaemon();
-        pass(20);
+        pass(2);
+        tracker.recall(
+                new ServerFile(root, bootAfterRestart).load(), scope -> false, TimeUnit.SECONDS.toNanos(seconds));
+        pass(18);
         open.forEach(alert -> tracker.resume(alert, TimeUnit.SECONDS.toNanos(seconds)));
     }
 

@@ -99,16 +99,87 @@ class ServerTrackerTest {
     }
 
     @Test
-    void exitsOfUnknownReasonRaiseNothingByThemselves() throws IOException {
-        for (int pid = 100; pid < 105; pid++) {
+    void anExitOfUnknownReasonWarnsOnlyIfTheServerStaysAway() throws IOException {
+        for (int pid = 100; pid < 104; pid++) {
             host.end(pid, Exit.UNKNOWN);
             assertThat(host.pass(4)).isEmpty();
             host.server(pid + 1, "postgres", 105, 5432);
             assertThat(host.pass(10)).isEmpty();
         }
-        host.end(105, Exit.UNKNOWN);
-        assertThat(host.pass(600)).isEmpty();
-        assertThat(host.transitions).hasSize(5);
+        assertThat(host.transitions).hasSize(4);
+        host.end(104, Exit.UNKNOWN);
+        assertThat(host.pass(110)).isEmpty();
+        assertThat(host.pass(7200))
+                .containsExactly(
+                        "program_exited: PostgreSQL on db-1 exited at 00:22 UTC, for an unknown reason, and is not back");
+        host.restartDaemon();
+        assertThat(host.pass(200)).singleElement().asString().startsWith("program_exited:");
+        host.server(105, "postgres", 105, 5432);
+        host.pass(22);
+        assertThat(host.pass(2)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theWarningGivesWayToAPageOnceTheServerIsExpected(boolean restart) throws IOException {
+        host.end(100, Exit.UNKNOWN);
+        host.pass(130);
+        if (restart) {
+            host.restartDaemon();
+        }
+        host.expect("postgres");
+        host.pass(150);
+        assertThat(host.pass(2)).singleElement().asString().startsWith("program_down:");
+    }
+
+    @Test
+    void aServerThatItsSupervisorKeepsRestartingWarns() throws IOException {
+        for (int pid = 100; pid < 105; pid++) {
+            host.end(pid, Exit.UNKNOWN);
+            host.pass(2);
+            host.server(pid + 1, "postgres", 105, 5432);
+            host.pass(10);
+        }
+        assertThat(host.pass(100))
+                .containsExactly("program_exited: PostgreSQL on db-1 keeps exiting: 5 times in 5 minutes");
+        host.pass(40);
+        assertThat(host.pass(2)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "34816, 0"})
+    void aUsersServerWarnsUnlessItRanInATerminal(int terminal, int warnings) throws IOException {
+        host.process(200, "node", 1000, "/user.slice/user-1000.slice/session-1.scope");
+        host.write(
+                "200/stat",
+                "200 (node) S 1 1 1 " + terminal + " -1 4194560 0 0 0 0 5 5 0 0 20 0 1 0 132000 1000 250 0 0\n");
+        host.listen(200, 1000, 3000);
+        host.pass(340);
+        host.end(200, Exit.UNKNOWN);
+        assertThat(host.pass(200)).hasSize(warnings);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"boot, false, 1", "boot, true, 0", "another boot, false, 0"})
+    void aServerThatEndsWhileTheDaemonIsStoppedWarns(String boot, boolean returns, int warnings) throws IOException {
+        host.end(100, SEGFAULT);
+        host.bootAfterRestart = boot;
+        host.restartDaemon();
+        if (returns) {
+            host.server(101, "postgres", 105, 5432);
+        }
+        assertThat(host.pass(200))
+                .hasSize(warnings)
+                .allMatch(alert ->
+                        alert.startsWith("program_exited: PostgreSQL on db-1 exited while Gossamer was stopped"));
+    }
+
+    @Test
+    void aPlannedStopBeforeARestartOfTheDaemonStaysQuiet() throws IOException {
+        host.end(100, Exit.PLANNED);
+        host.pass(2);
+        host.restartDaemon();
+        assertThat(host.pass(200)).isEmpty();
     }
 
     @Test
@@ -119,7 +190,10 @@ class ServerTrackerTest {
         host.end(200, Exit.UNKNOWN);
         host.kubernetesDown = true;
         host.pass(200);
-        assertThat(host.pass(2)).containsExactly("program_down: kube-apiserver on db-1 exited at 00:27 UTC");
+        assertThat(host.pass(2))
+                .containsExactly(
+                        "program_exited: PostgreSQL on db-1 exited at 00:22 UTC, for an unknown reason, and is not back",
+                        "program_down: kube-apiserver on db-1 exited at 00:27 UTC");
     }
 
     @Test

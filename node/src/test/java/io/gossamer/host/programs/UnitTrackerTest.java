@@ -111,6 +111,22 @@ class UnitTrackerTest implements UnitTracker.Manager {
     }
 
     @Test
+    void aFailureNamesTheServicesThatCannotStartWithoutIt() {
+        set("api", INACTIVE);
+        set("web", ACTIVE);
+        states.put(
+                "migrate.service",
+                UnitState.parse(
+                                "Id=migrate.service\nType=oneshot\nRequiredBy=api.service web.service multi-user.target\n"
+                                        + FAILED.replace(' ', '\n'))
+                        .get(0));
+        assertThat(pass(20))
+                .extracting(HostCondition::getSummary)
+                .containsExactly(
+                        "migrate.service on db-1 failed at 00:10 UTC (status 3); api.service cannot start without it");
+    }
+
+    @Test
     void stopsSessionsAndOneBurstOfFailedStartsAreQuiet() {
         journal.addEvent("slow.service", UnitJournal.STOPPING, seconds * 1000);
         set("slow", "ActiveState=failed Result=timeout");
