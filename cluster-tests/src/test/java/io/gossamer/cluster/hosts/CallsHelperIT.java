@@ -106,4 +106,14 @@ class CallsHelperIT {
         Await.until("the helper to end with its agent", 20, () -> host.run(PACKET_SOCKETS)
                 .isEmpty());
     }
+
+    @Test
+    void theHelperGoesOnAfterItsDiskWasFull() throws IOException {
+        host.run("mount --mkdir -t tmpfs -o size=64k small /mnt/reports; fallocate -l 64k /mnt/reports/filler");
+        String helper = host.start(0, GOSSAMER + "calls-helper --directory /mnt/reports");
+        Await.until("a write to fail", 30, () -> host.read("/mnt/output-0").contains("No space left"));
+        host.run("rm /mnt/reports/filler");
+        Await.until("a report", 20, () -> host.run("ls /mnt/reports").contains("report-"));
+        host.stop(helper);
+    }
 }

@@ -1,6 +1,7 @@
 package io.gossamer.calls.observer;
 
 import io.gossamer.core.environment.SystemClock;
+import io.gossamer.proto.CallReport;
 import io.gossamer.time.Clock;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -27,6 +28,7 @@ public final class Observer {
     private int budget = DEFAULT_BUDGET;
     private long parent;
     private int defects;
+    private boolean writeFailed;
 
     private Observer(PrintStream log) {
         this.log = log;
@@ -90,12 +92,27 @@ public final class Observer {
             files.clear();
             long startedMillis = clock.wallMillis();
             for (long sequence = 0; parent == 0 || Files.exists(Path.of("/proc/" + parent)); sequence++) {
-                files.write(capture.nextWindow()
-                        .setVersion(ReportFiles.VERSION)
-                        .setStartedMillis(startedMillis)
-                        .setSequence(sequence)
-                        .build());
+                write(
+                        files,
+                        capture.nextWindow()
+                                .setVersion(ReportFiles.VERSION)
+                                .setStartedMillis(startedMillis)
+                                .setSequence(sequence)
+                                .build());
             }
+        }
+    }
+
+    /** A full disk costs only the reports that do not fit. The daemon notices that they are missing. */
+    private void write(ReportFiles files, CallReport report) {
+        try {
+            files.write(report);
+            writeFailed = false;
+        } catch (IOException e) {
+            if (!writeFailed) {
+                log.println("Failed to write a report to " + directory + "; retrying every 2 s: " + e.getMessage());
+            }
+            writeFailed = true;
         }
     }
 

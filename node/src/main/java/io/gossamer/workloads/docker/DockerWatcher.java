@@ -66,6 +66,9 @@ final class DockerWatcher {
     private volatile Set<String> leftOut = Set.of();
     private volatile String blindness = "";
     private volatile boolean engineStopped;
+    /** When the engine was last read. */
+    private volatile long runningContainers;
+
     private volatile long swarmTasks;
     private volatile List<String> uninspected = List.of();
     private volatile List<String> gaps = List.of();
@@ -159,6 +162,10 @@ final class DockerWatcher {
         List<DockerContainer> containers = listed.stream()
                 .filter(each -> !each.fields().isTrue("orchestrated"))
                 .toList();
+        runningContainers = containers.stream()
+                .filter(each -> each.fields().text("status").equals("running")
+                        && !each.fields().has("removedMillis"))
+                .count();
         Map<String, Long> removed = containers.stream()
                 .filter(each -> each.fields().has("removedMillis"))
                 .collect(Collectors.toMap(
@@ -182,7 +189,7 @@ final class DockerWatcher {
             ContainerEdits.between(before.at("containers", each.id()), each.fields())
                     .forEach(edit -> tracker.recordEdit(each.workload(), edit));
         }
-        lostLogs.update(before.at("containers"), state.at("containers"));
+        lostLogs.update(before, state);
         uninspected = state.names("containers").stream()
                 .filter(id -> state.has("containers", id, "inspectProblem") && !removed.containsKey(id))
                 .limit(5)
@@ -267,11 +274,18 @@ final class DockerWatcher {
                         .allMatch(pod -> pod.deleting() || pod.phase().equals(Pod.STOPPED));
     }
 
-    /** An engine that was stopped on purpose has no containers to watch. */
+    /** An engine that was stopped on purpose is no loss, unless containers ran in it. */
     Optional<String> unplannedBlindness() {
-        return blindness.isEmpty()
-                ? uninspected.stream().findFirst()
-                : engineStopped ? Optional.empty() : problems().stream().findFirst();
+        if (blindness.isEmpty()) {
+            return uninspected.stream().findFirst();
+        }
+        if (!engineStopped) {
+            return problems().stream().findFirst();
+        }
+        return Optional.of(runningContainers)
+                .filter(count -> count > 0)
+                .map(count -> "Docker was stopped while it ran " + Phrases.count(count, "container")
+                        + ". Start it with `systemctl start docker`.");
     }
 
     /** What a list of the workloads lacks. */

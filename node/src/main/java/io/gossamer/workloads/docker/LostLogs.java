@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,16 +18,19 @@ final class LostLogs {
 
     private volatile List<Fields> losers = List.of();
 
-    /** Takes the containers of two consecutive state files. */
+    /** Takes two consecutive state files. */
     void update(Fields before, Fields now) {
-        List<String> ids =
-                now.names().stream().filter(id -> now.has(id, "lostBytes")).toList();
-        for (String id : ids) {
-            if (now.number(id, "lostBytes") > before.number(id, "lostBytes")) {
-                LOG.warn("The Docker helper has deleted {} before it was read", size(now.at(id)));
+        List<String[]> paths = Stream.concat(
+                        now.names("containers").stream().map(id -> new String[] {"containers", id}),
+                        Stream.<String[]>of(new String[] {"forgotten"}))
+                .filter(path -> now.at(path).has("lostBytes"))
+                .toList();
+        for (String[] path : paths) {
+            if (now.at(path).number("lostBytes") > before.at(path).number("lostBytes")) {
+                LOG.warn("The Docker helper has deleted {} before it was read", size(now.at(path)));
             }
         }
-        losers = ids.stream().map(id -> now.at(id)).toList();
+        losers = paths.stream().map(now::at).toList();
     }
 
     Optional<String> problem(long nowMillis) {

@@ -336,7 +336,10 @@ class DockerWatcherTest {
                 .contains("the helper last reported", "gossamer-docker");
 
         for (boolean planned : List.of(false, true)) {
-            Files.writeString(file, "{version: 1, problem: 'cannot read it', engineStopped: " + planned + "}");
+            Files.writeString(
+                    file,
+                    "{version: 1, problem: 'cannot read it', engineStopped: %s, containers: {%s}}"
+                            .formatted(planned, container("web", "status: exited")));
             Files.setLastModifiedTime(file, FileTime.fromMillis(clock.wallMillis()));
             assertThat(after.apply(10)).hasSize(planned ? 0 : 1);
         }
@@ -387,5 +390,17 @@ class DockerWatcherTest {
 
         assertThat(watcher.notes()).singleElement().asString().startsWith("Swarm's tasks are left out");
         assertThat(watcher.problems()).isEmpty();
+    }
+
+    @Test
+    void anEngineThatIsStoppedWithItsContainersIsWarnedOf() throws Exception {
+        alertsWithin(10, container("web", "restarts: 0"), container("old", "status: exited, exitPlanned: true"));
+        Files.writeString(file, Files.readString(file).replace("version: 1", "version: 1, problem: x, engineStopped: true"));
+        clock.advance(Duration.ofSeconds(10).toNanos());
+        Files.setLastModifiedTime(file, FileTime.fromMillis(clock.wallMillis()));
+        watcher.check(ConfigLoader.load(Optional.empty(), Map.of(), Map.of()));
+
+        assertThat(watcher.unplannedBlindness())
+                .contains("Docker was stopped while it ran 1 container. Start it with `systemctl start docker`.");
     }
 }

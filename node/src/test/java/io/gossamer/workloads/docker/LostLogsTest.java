@@ -13,10 +13,13 @@ class LostLogsTest {
     @Test
     void aLossIsShownForADay() {
         LostLogs logs = new LostLogs();
-        logs.update(Fields.NONE, Fields.parse("{a: {name: web, lostBytes: 6291456, lostMillis: 1}, b: {name: db}}"));
+        logs.update(
+                Fields.NONE,
+                Fields.parse("{containers: {a: {name: web, lostBytes: 6291456, lostMillis: 1}, b: {name: db}},"
+                        + " forgotten: {name: others, lostBytes: 9, lostMillis: 1}}"));
 
         assertThat(logs.problem(23 * HOUR).orElseThrow())
-                .contains("up to 6 MiB of the log of web")
+                .contains("up to 6 MiB of the log of web", "up to 1 MiB of the log of others")
                 .doesNotContain("db");
         assertThat(logs.problem(25 * HOUR)).isEmpty();
     }

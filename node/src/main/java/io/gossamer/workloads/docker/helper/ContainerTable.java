@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 
 /** The content of the state file: each container's chosen fields, and what only its events tell, such as why it ended. For one thread. */
 final class ContainerTable {
@@ -262,18 +264,53 @@ final class ContainerTable {
         return List.of("always", "unless-stopped").contains(known.text("restartPolicy"));
     }
 
-    /** @param leftOut how many of the engine's containers exceed the limit */
-    void expire(int leftOut, long nowMillis) {
+    /**
+     * Forgets removed containers. One whose log is unread stays, unless the table is too full even without the others.
+     *
+     * @param leftOut how many of the engine's containers exceed the limit
+     * @param unreadBytes by id
+     */
+    void expire(int leftOut, ToLongFunction<String> unreadBytes, long nowMillis) {
         changed |= new Fields(root).number("leftOut") != leftOut;
         root.addProperty("leftOut", leftOut);
+        Map<String, Long> unread = new LinkedHashMap<>();
         for (String id : ids()) {
             if (get(id).has("removedMillis")
-                    && (containers.size() > HelperFiles.CONTAINERS_MAX
-                            || nowMillis - get(id).number("removedMillis") > HelperFiles.REMOVED_MILLIS)) {
-                containers.remove(id);
-                changed = true;
+                    && (isOverfull() || nowMillis - get(id).number("removedMillis") > HelperFiles.REMOVED_MILLIS)) {
+                long bytes = unreadBytes.applyAsLong(id);
+                if (bytes > 0) {
+                    unread.put(id, bytes);
+                } else {
+                    forget(id, 0, nowMillis);
+                }
             }
         }
+        unread.forEach((id, bytes) -> {
+            if (isOverfull()) {
+                forget(id, bytes, nowMillis);
+            }
+        });
+    }
+
+    private boolean isOverfull() {
+        return containers.size() > HelperFiles.CONTAINERS_MAX;
+    }
+
+    /** The losses of forgotten containers are added up, so that they are still reported. */
+    private void forget(String id, long unreadBytes, long nowMillis) {
+        long lost = get(id).number("lostBytes") + unreadBytes;
+        if (lost > 0) {
+            Fields before = new Fields(root).at("forgotten");
+            JsonObject sum = new JsonObject();
+            sum.addProperty("name", "removed containers");
+            sum.addProperty("lostBytes", before.number("lostBytes") + lost);
+            sum.addProperty(
+                    "lostMillis",
+                    Math.max(before.number("lostMillis"), unreadBytes > 0 ? nowMillis : get(id).number("lostMillis")));
+            root.add("forgotten", sum);
+        }
+        containers.remove(id);
+        changed = true;
     }
 
     /** Replaces the file, or only renews its time if nothing has changed. */

@@ -52,6 +52,7 @@ public final class DockerHelper {
     private final BlockingQueue<Fields> events = new ArrayBlockingQueue<>(256);
 
     private String problem = "";
+    private boolean saveFailed;
     private long droppedNanos = System.nanoTime();
 
     DockerHelper(Engine engine, HelperFiles files) {
@@ -86,7 +87,7 @@ public final class DockerHelper {
         }
     }
 
-    void run() throws IOException, InterruptedException {
+    void run() throws InterruptedException {
         while (true) {
             try {
                 follow();
@@ -101,10 +102,23 @@ public final class DockerHelper {
                 }
                 problem = now;
                 table.setProblem(problem, e instanceof Engine.Unreachable unreachable && unreachable.planned);
-                table.save(System.currentTimeMillis());
-                dropStoredLogs();
+                saveProblem();
                 Thread.sleep(RETRY_MILLIS);
             }
+        }
+    }
+
+    /** On a full disk the file grows stale, which the daemon reports, and the helper goes on once there is space. */
+    private void saveProblem() {
+        try {
+            dropStoredLogs();
+            table.save(System.currentTimeMillis());
+            saveFailed = false;
+        } catch (IOException e) {
+            if (!saveFailed) {
+                warn("Cannot write to " + files.directory() + ": " + reason(e) + "; retrying every 2 s");
+            }
+            saveFailed = true;
         }
     }
 
@@ -215,8 +229,8 @@ public final class DockerHelper {
                 table.markRemoved(id, now);
             }
         }
-        table.expire(ids.size() - kept.size(), now);
         Receipts.deleteStored(files);
+        table.expire(ids.size() - kept.size(), id -> LogSpool.bytes(files.logs().resolve(id)), now);
         LogRelay.trim(
                 files.logs(),
                 Set.copyOf(table.ids()),

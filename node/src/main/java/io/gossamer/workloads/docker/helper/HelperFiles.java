@@ -22,7 +22,7 @@ public record HelperFiles(Path directory) {
     /** Each running container takes a thread. Beyond this, removed and then stopped containers are left out. */
     public static final int CONTAINERS_MAX = 1_000;
 
-    /** A removed container's name and log stay for this long, for a daemon that is down or behind. */
+    /** A removed container's name stays for this long, or until the daemon has stored its log. */
     static final long REMOVED_MILLIS = 3_600_000;
 
     /** A container that outlives a stop signal by this long has ignored it. */

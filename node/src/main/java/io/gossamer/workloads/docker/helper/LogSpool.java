@@ -72,6 +72,13 @@ final class LogSpool implements Closeable {
                 .toList();
     }
 
+    /** The size of all segments. Those that the daemon has stored are soon deleted. */
+    static long bytes(Path directory) {
+        return segments(directory).stream()
+                .mapToLong(number -> log(directory, number).length())
+                .sum();
+    }
+
     static File log(Path directory, long segment) {
         return directory.resolve(segment + ".log").toFile();
     }

@@ -15,6 +15,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
@@ -25,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -144,5 +146,41 @@ class DockerHelperTest {
             return !state().has("containers", "hung", "inspectProblem");
         });
         awaitText("hung", "status", "running");
+    }
+
+    @Test
+    void theHelperGoesOnAfterItsDiskWasFull() throws Exception {
+        Path full = Files.createSymbolicLink(directory.resolve("containers.new"), Path.of("/dev/full"));
+        CountDownLatch inspections = new CountDownLatch(2);
+        replies.put("db", () -> {
+            inspections.countDown();
+            return container(RUNNING);
+        });
+        start();
+        assertThat(inspections.await(20, TimeUnit.SECONDS)).as("it tries again").isTrue();
+        Files.delete(full);
+        awaitText("db", "status", "running");
+    }
+
+    @Test
+    void aRemovedContainerStaysUntilItsLogIsStoredOrItsLossIsCounted() throws IOException {
+        ContainerTable table = new ContainerTable(new HelperFiles(directory).state(), 0);
+        Fields inspected = Fields.parse("{Name: app, State: {Status: exited}}");
+        for (String id : List.of("unread", "stored")) {
+            table.update(id, inspected);
+            table.markRemoved(id, 0);
+        }
+        long later = 2 * HelperFiles.REMOVED_MILLIS;
+        ToLongFunction<String> unread = id -> id.equals("unread") ? 70 : 0;
+        table.expire(0, unread, later);
+        assertThat(table.ids()).containsExactly("unread");
+
+        for (int i = 0; i < HelperFiles.CONTAINERS_MAX; i++) {
+            table.update("c" + i, inspected);
+        }
+        table.expire(0, unread, later);
+        table.save(later);
+        assertThat(table.ids()).doesNotContain("unread");
+        assertThat(state().number("forgotten", "lostBytes")).isEqualTo(70);
     }
 }
