@@ -73,13 +73,13 @@ class OrdinaryHostIT {
         return host.start(2001, "/mnt/java/bin/java -XX:TieredStopAtLevel=1 /mnt/Shop.java");
     }
 
-    /** Holds a connection to each port, until all of their servers are established. */
-    private void startDaemon(String expected, int... ports) throws IOException {
+    /** Holds a connection to each port, until all of their servers are established. Returns the daemon's pid. */
+    private String startDaemon(String expected, int... ports) throws IOException {
         for (int port : ports) {
             host.start(2100, "bash -c 'until exec 3<>/dev/tcp/127.0.0.1/" + port + "; do sleep 1; done; sleep 600'");
         }
         host.start(2100, "sh -c 'for i in $(seq 300); do curl -s -m 4 127.0.0.1:8080 & sleep 1; done'");
-        host.startDaemon(
+        String daemon = host.startDaemon(
                 "web",
                 7401,
                 "host: {ignored_mounts: [/], programs: {established_after: 9s, expected: [" + expected + "]}}");
@@ -87,6 +87,7 @@ class OrdinaryHostIT {
         for (int port : ports) {
             Await.until("a server on " + port, 90, () -> states(port).equals(List.of("established")));
         }
+        return daemon;
     }
 
     private List<String> states(int port) throws IOException {
@@ -119,6 +120,7 @@ class OrdinaryHostIT {
         host.stop(expected);
         assertThat(awaitPages("firing", 1).get(0)).startsWith("program_down: Redis (uid 6381) on web exited");
         assertThat(states(6380)).containsExactly("stopped");
+        host.run(GOSSAMER + "programs forget :6380");
 
         host.run("kill -9 " + shop);
         assertThat(awaitPages("firing", 2))
@@ -126,6 +128,23 @@ class OrdinaryHostIT {
                 .last()
                 .asString()
                 .matches("root_cause: \\S+ on web has stopped.*");
+    }
+
+    @Test
+    void aServerThatStaysAwayWarnsEvenIfItEndedWhileTheDaemonWasStopped() throws Exception {
+        String unseen = startRedis(6379);
+        String seen = startRedis(6380);
+        String daemon = startDaemon("", 6379, 6380);
+        host.stop(daemon);
+        host.run("kill -9 " + unseen);
+        startDaemon("", 6380);
+        host.run("kill -9 " + seen);
+
+        Await.until("two warnings", 180, () -> host.pages("firing").size() >= 2);
+        assertThat(host.summaries("firing"))
+                .hasSize(2)
+                .anyMatch(page -> page.matches("program_exited: Redis.* exited while Gossamer was stopped.*"))
+                .anyMatch(page -> page.matches("program_exited: Redis.* exited at .*"));
     }
 
     @Test

@@ -248,5 +248,7 @@ class DockerIT {
                 touch -d '1 minute ago' /var/lib/gossamer-docker/containers.json
                 """);
         host.awaitPages(WAIT_SECONDS, List.of("host_blind: web-1 is not fully watched.*the helper last reported.*"));
+        host.sh("systemctl start gossamer-docker; systemctl stop docker");
+        host.await(WAIT_SECONDS, "gossamer alerts -o json", "Docker was stopped while it ran");
     }
 }

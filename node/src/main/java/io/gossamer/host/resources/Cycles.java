@@ -20,7 +20,7 @@ final class Cycles {
     private static final double OVERDUE = 1.5;
     private static final int TROUGHS_MAX = 256;
 
-    private record Trough(long nanos, long low, long high) {
+    record Trough(long nanos, long low, long high) {
         boolean covers(long free) {
             return free >= low - MARGIN * Math.min(high - low, low);
         }
@@ -32,6 +32,16 @@ final class Cycles {
     private long low = Long.MAX_VALUE;
     private boolean rising;
     private long nowNanos;
+
+    /** Newest first. */
+    List<Trough> troughs() {
+        return List.copyOf(troughs);
+    }
+
+    /** Adds troughs from before the daemon started, newest first. */
+    void addEarlier(List<Trough> earlier) {
+        earlier.stream().limit(TROUGHS_MAX - troughs.size()).forEach(troughs::addLast);
+    }
 
     void add(long nanos, long free) {
         nowNanos = nanos;

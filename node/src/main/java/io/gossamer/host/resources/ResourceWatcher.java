@@ -19,6 +19,7 @@ import io.opentelemetry.proto.resource.v1.Resource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -49,6 +50,7 @@ public final class ResourceWatcher {
     private final Conditions conditions = new Conditions();
     private final ExecutorService threads;
     private final Mounts mounts;
+    private final CycleFile cycles;
     private final DiskRules disks;
     private final LoadRules load;
     private final ClockCheck clockCheck;
@@ -78,6 +80,7 @@ public final class ResourceWatcher {
                 threads,
                 mount -> MountUsage.read(
                         mount, root, dataDirectory, () -> new ProcFiles(procfs).text("self/mountinfo")));
+        cycles = new CycleFile(dataDirectory, clock.monotonicNanos(), clock.wallMillis());
         disks = new DiskRules(node, conditions, programs::serversWithFiles, path -> programs.pods()
                 .workloadsOn(root, path));
         load = new LoadRules(node, conditions, new ProgramCulprits());
@@ -177,7 +180,9 @@ public final class ResourceWatcher {
         Predicate<Mount> watched =
                 mount -> ignored.stream().noneMatch(pattern -> HostWatchConfig.matches(pattern, mount.path()));
         String mountinfo = Mount.below(root, proc.text("self/mountinfo"));
-        for (Mounts.State state : mounts.check(mountinfo, now)) {
+        Collection<Mounts.State> states = mounts.check(mountinfo, now);
+        cycles.update(states, now);
+        for (Mounts.State state : states) {
             if (watched.test(state.mount)) {
                 if (state.usage != null) {
                     state.files = Objects.requireNonNullElseGet(

@@ -182,6 +182,23 @@ class ResourceRulesTest {
     }
 
     @Test
+    void aNightlyDumpStaysQuietAfterARestart(@TempDir Path directory) {
+        LongSupplier dump =
+                () -> 30 * GIB - (seconds % 86_400 < 7_200 ? Math.min(1_800, seconds % 86_400) * 22 * GIB / 1_800 : 0);
+        long bootMillis = 1_800_000_000_000L;
+        CycleFile file = new CycleFile(directory, 0, bootMillis);
+        assertThat(disk(2 * 86_400, dump, 50_000)).hasSize(2);
+        file.update(List.of(data), TimeUnit.SECONDS.toNanos(seconds));
+
+        // After a reboot, the monotonic clock begins again.
+        long rebootMillis = bootMillis + 1000 * seconds;
+        seconds = 0;
+        restartDiskRules();
+        new CycleFile(directory, 0, rebootMillis).update(List.of(data), 0);
+        assertThat(disk(2 * 86_400, dump, 50_000)).isEmpty();
+    }
+
+    @Test
     void aBurstOfWritesIsNoForecast() {
         assertThat(disk(7_200, () -> seconds < 3_600 ? 24 * GIB : 12 * GIB, 50_000))
                 .isEmpty();
