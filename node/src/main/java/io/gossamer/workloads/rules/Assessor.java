@@ -29,6 +29,9 @@ final class Assessor {
     /** Trouble that begins further from that of a dependency is taken to be a workload's own. */
     private static final long TOGETHER_NANOS = Duration.ofMinutes(5).toNanos();
 
+    /** After a time without sight, kubelets get this long to bring their pods up to date. */
+    private static final double CONFIRM_SECONDS = 60;
+
     private static final List<HostRule> DOWN = List.of(HostRule.WORKLOAD_CRASH_LOOP, HostRule.WORKLOAD_UNAVAILABLE);
 
     private final Map<Key, Long> sinceNanos = new HashMap<>();
@@ -36,6 +39,7 @@ final class Assessor {
     private final Set<Key> extended = new HashSet<>();
 
     private boolean draining;
+    private boolean begun;
 
     /** By the key of their alerts. */
     Map<String, Assessment> assess(
@@ -51,6 +55,10 @@ final class Assessor {
         Map<WorkloadId, SortedSet<String>> dependants = failingDependants(troubled);
         addNeeded(troubled, rules, open, nowNanos);
         troubled.values().removeIf(List::isEmpty);
+        if (!begun) {
+            begun = true;
+            troubled.forEach((workload, troubles) -> backdate(workload, troubles, rules.nowMillis(), nowNanos));
+        }
         time(troubled, rules.draining(), nowNanos);
         Map<WorkloadId, Long> downNanos = downSince(troubled);
         Map<String, Assessment> found = new TreeMap<>();
@@ -152,6 +160,23 @@ final class Assessor {
         return Objects.requireNonNull(sinceNanos.get(new Key(workload.id, trouble.rule())));
     }
 
+    /** A pod's trouble that is there at first sight has lasted since the workload's pods last changed, so a new leader does not wait again. */
+    private void backdate(Workload workload, List<Trouble> troubles, long nowMillis, long nowNanos) {
+        long changedMillis = workload.pods.stream()
+                .mapToLong(pod -> Math.max(pod.createdMillis(), pod.readyChangedMillis()))
+                .max()
+                .orElse(nowMillis);
+        for (Trouble trouble : troubles) {
+            double seconds = Math.min((nowMillis - changedMillis) / 1e3, trouble.patienceSeconds() - CONFIRM_SECONDS);
+            if (seconds > 0
+                    && trouble.pod().isPresent()
+                    && trouble.patienceSeconds() < Trouble.FADING
+                    && !workload.id.isOnDocker()) {
+                sinceNanos.put(new Key(workload.id, trouble.rule()), nowNanos - (long) (seconds * 1e9));
+            }
+        }
+    }
+
     private void time(Map<Workload, List<Trouble>> troubled, boolean drainingNow, long nowNanos) {
         Set<Key> holding = new HashSet<>();
         troubled.forEach(
@@ -194,9 +219,10 @@ final class Assessor {
 
     /** The alert must name a Service that is cut off even while its summary is about other trouble, or a new leader would miss it. */
     private static Stream<String> cutOffEvidence(Workload workload, String summary) {
-        return workload.cutOffServices.stream()
-                .sorted()
-                .map(OpenAlerts::cutOffText)
+        return Stream.concat(
+                        workload.cutOffServices.stream().sorted().map(OpenAlerts::cutOffText),
+                        workload.unserved.filter(service -> workload.expected).stream()
+                                .map(service -> OpenAlerts.unservedText(service.name())))
                 .filter(text -> !summary.contains(text))
                 .limit(3);
     }

@@ -55,7 +55,7 @@ public final class ClusterState {
         ClusterState recalled = new ClusterState();
         alerts.cutOffServices().forEach((name, id) -> {
             recalled.behindServices.put(name, id);
-            recalled.workloads.put(id, new Workload(id));
+            recalled.workload(id).hasServed = id.isOfOperator();
         });
         return recalled;
     }

@@ -16,13 +16,18 @@ import java.util.stream.Stream;
 record OpenAlerts(Collection<AlertRecord> alerts) {
     static final OpenAlerts NONE = new OpenAlerts(List.of());
 
-    /** Finds {@link #cutOffText} in a summary or a line of evidence. */
-    private static final Pattern CUT_OFF =
-            Pattern.compile("(?:\\S+ has no ready endpoint: )?the service (\\S+) selects none of its pods");
+    /** Finds {@link #cutOffText} or {@link #unservedText} in a summary or a line of evidence. */
+    private static final Pattern CUT_OFF = Pattern.compile(
+            "(?:\\S+ has no ready endpoint: )?the service (\\S+) (?:selects none of its pods|has no ready pod)");
 
     /** A new leader reads the Service's name back from this text, also from the alerts of an older release. */
     static String cutOffText(String service) {
         return "the service " + service + " selects none of its pods";
+    }
+
+    /** The same for an operator's workload, which is known only by its Service once its pods are gone. */
+    static String unservedText(String service) {
+        return "the service " + service + " has no ready pod";
     }
 
     boolean has(HostRule rule, WorkloadId workload) {
@@ -32,7 +37,7 @@ record OpenAlerts(Collection<AlertRecord> alerts) {
                         alert.getRule().equals(rule.label()) && alert.getKey().equals(key));
     }
 
-    /** The Kubernetes Services that no longer select their workloads. An alert whose trouble has ended does not count. */
+    /** The Kubernetes Services that no longer select their workloads, or wait for those of an operator. An alert whose trouble has ended does not count. */
     Map<ClusterState.Name, WorkloadId> cutOffServices() {
         Map<ClusterState.Name, WorkloadId> found = new HashMap<>();
         for (AlertRecord alert : alerts) {

@@ -136,7 +136,7 @@ public final class WorkloadTracker implements Source {
                         rules.sentence(workload, trouble)));
     }
 
-    /** Time without sight is no evidence, so each rule's time starts again. */
+    /** Time without sight is no evidence, so each rule's time starts again from what the objects show. */
     public void loseSight() {
         current = false;
         assessor = new Assessor();

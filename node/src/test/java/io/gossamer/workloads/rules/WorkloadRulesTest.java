@@ -47,6 +47,7 @@ class WorkloadRulesTest {
     private boolean controlled = true;
     private List<ClusterNode> nodes = List.of();
     private boolean nodeSilent;
+    private long firstSightSeconds;
 
     private Pod pod(WorkloadId workload, boolean ready, String unschedulable, Container... containers) {
         return new Pod(
@@ -118,7 +119,8 @@ class WorkloadRulesTest {
                 state);
         Assessor assessor = new Assessor();
         for (long second = 0; second < 7_200; second += 10) {
-            WorkloadRules rules = new WorkloadRules(config, NOW + 1000 * second, draining, pod -> report, pod -> "");
+            WorkloadRules rules = new WorkloadRules(
+                    config, NOW + 1000 * (firstSightSeconds + second), draining, pod -> report, pod -> "");
             for (Assessment found : assessor.assess(
                             state.workloads.values().stream(),
                             nodes,
@@ -432,6 +434,52 @@ class WorkloadRulesTest {
         assertThat(firstAlert()).isEqualTo("300 shop/db has no ready endpoint: 0 of 1 pods are ready");
         assertThat(firstAlert(pod(db, false, "no room", container(0, 0, Optional.empty()))))
                 .isEqualTo("300 shop/db has no ready endpoint: no room");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3000, 600", "9000, 60"})
+    void aNewLeaderCountsTheTimeThatAPodHasWaited(long waited, int remaining) throws Exception {
+        draining = true;
+        firstSightSeconds = waited;
+        Pod waiting = pod(CART, false, "no room", container(0, 0, Optional.empty()));
+        assertThat(firstAlert(waiting, pod(CART, true, "")))
+                .isEqualTo(remaining + " shop/cart cannot be scheduled: no room");
+    }
+
+    @Test
+    void aNewLeaderKeepsTheAlertOfAnOperatorsWorkloadWithoutPods() throws Exception {
+        ManualClock clock = new ManualClock();
+        WorkloadId db = new WorkloadId("shop", "Cluster", "db");
+        List<ClusterService> services =
+                List.of(new ClusterService("shop", "db", List.of("10.96.0.9"), Map.of(), LABELS, Map.of()));
+        WorkloadTracker former = leader(clock);
+        assertThat(operatorsTrouble(former, clock, services, pod(db, true, ""))).isEmpty();
+        Assessment found = operatorsTrouble(former, clock, services).get(0);
+        AlertRecord.Builder alert = AlertRecord.newBuilder()
+                .setRule(found.due().orElseThrow().label())
+                .setKey(db.key())
+                .setSummary(found.summary())
+                .putAllLabels(WorkloadDetector.labels(found));
+        found.evidence()
+                .forEach(text -> alert.addEvidence(EvidenceRecord.newBuilder().setStatement(text)));
+
+        WorkloadTracker next = leader(clock, alert.build());
+        assertThat(operatorsTrouble(next, clock, services)).containsExactly(found);
+        assertThat(operatorsTrouble(next, clock, List.of())).isEmpty();
+        assertThat(operatorsTrouble(next, clock, services)).isEmpty();
+    }
+
+    private static List<Assessment> operatorsTrouble(
+            WorkloadTracker tracker, ManualClock clock, List<ClusterService> services, Pod... pods) throws Exception {
+        GossamerConfig config = ConfigLoader.load(Optional.empty(), Map.of(), Map.of());
+        Controller other = new Controller(CART, 0, 0, "7", List.of(), Map.of(), false, false, "");
+        for (int minute = 0; minute <= 6; minute++) {
+            tracker.update(
+                    new ClusterState.Listing(List.of(pods), List.of(other), List.of(), services, List.of(), List.of()));
+            tracker.assess(config, List.of());
+            clock.advance(60_000_000_000L);
+        }
+        return List.copyOf(tracker.assessments().values());
     }
 
     @Test
