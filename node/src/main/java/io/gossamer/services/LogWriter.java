@@ -28,10 +28,13 @@ final class LogWriter {
         lead = mainClient.equals(request.client()) ? Math.min(LEAD_MAX, lead + 1) : lead - 1;
     }
 
-    /** Whether it is a worker that may be finishing jobs without our seeing them. */
+    boolean isWorker() {
+        return worker;
+    }
+
+    /** Whether it may be finishing requests or jobs without our seeing them. */
     boolean worksUnseen() {
-        return worker
-                && programs.unread.test(program)
+        return programs.unread.test(program)
                 && programs.state(program) != Silence.Process.PROCESS_EXITED
                 && programs.state(program) != Silence.Process.PROCESS_FROZEN;
     }

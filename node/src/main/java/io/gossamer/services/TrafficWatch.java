@@ -176,7 +176,8 @@ final class TrafficWatch {
                 sender.check = processes.watch(sender.origin, sender.port);
             }
         }
-        if (worksUnseen()) {
+        // A site whose silence began while its log was still read stays silent.
+        if (worksUnseen() && (silence == null || (writer != null && writer.isWorker()))) {
             markBlind(nowMillis);
             silence = null;
             return Optional.empty();

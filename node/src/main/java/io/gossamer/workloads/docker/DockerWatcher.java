@@ -43,6 +43,9 @@ import java.util.stream.Stream;
 final class DockerWatcher {
     private static final long STALE_MILLIS = 4 * HelperFiles.HEARTBEAT_MILLIS;
 
+    /** One missed heartbeat. It must be known before a site whose lines have ended counts as silent. */
+    private static final long LATE_MILLIS = HelperFiles.HEARTBEAT_MILLIS + 2_000;
+
     /** Time for a service that was stopped to get requests again. */
     private static final long RETURN_MILLIS = Duration.ofMinutes(3).toMillis();
 
@@ -108,6 +111,7 @@ final class DockerWatcher {
 
     private synchronized void refresh() {
         boolean stopped = false;
+        boolean late = false;
         try {
             FileTime written = Files.getLastModifiedTime(files.state());
             boolean killed = kills.takeChanged();
@@ -126,6 +130,7 @@ final class DockerWatcher {
                 read = written;
             }
             boolean stale = clock.wallMillis() - written.toMillis() > STALE_MILLIS;
+            late = clock.wallMillis() - written.toMillis() > LATE_MILLIS;
             stopped = !stale && state.isTrue("engineStopped");
             blindness = stale
                     ? "the helper last reported " + Phrases.at(written.toMillis(), clock.wallMillis())
@@ -140,7 +145,7 @@ final class DockerWatcher {
                     + ")";
         }
         engineStopped = stopped;
-        pods.setLogsInterrupted(!blindness.isEmpty());
+        pods.setLogsInterrupted(late || !blindness.isEmpty());
     }
 
     private void update(Fields before) {

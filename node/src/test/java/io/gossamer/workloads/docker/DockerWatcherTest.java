@@ -324,7 +324,9 @@ class DockerWatcherTest {
         alertsWithin(10, container("web", "restarts: 0"));
 
         assertThat(watcher.pods.lacksLogsOf("shop/web")).isFalse();
-        assertThat(after.apply(60)).isEmpty();
+        assertThat(after.apply(14)).isEmpty();
+        assertThat(watcher.pods.lacksLogsOf("shop/web")).isTrue();
+        assertThat(after.apply(46)).isEmpty();
         assertThat(after.apply(290)).isEmpty();
         assertThat(watcher.pods.lacksLogsOf("shop/web")).isTrue();
         assertThat(watcher.pods.lacksLogsOf("nginx")).isFalse();
@@ -395,7 +397,8 @@ class DockerWatcherTest {
     @Test
     void anEngineThatIsStoppedWithItsContainersIsWarnedOf() throws Exception {
         alertsWithin(10, container("web", "restarts: 0"), container("old", "status: exited, exitPlanned: true"));
-        Files.writeString(file, Files.readString(file).replace("version: 1", "version: 1, problem: x, engineStopped: true"));
+        Files.writeString(
+                file, Files.readString(file).replace("version: 1", "version: 1, problem: x, engineStopped: true"));
         clock.advance(Duration.ofSeconds(10).toNanos());
         Files.setLastModifiedTime(file, FileTime.fromMillis(clock.wallMillis()));
         watcher.check(ConfigLoader.load(Optional.empty(), Map.of(), Map.of()));
