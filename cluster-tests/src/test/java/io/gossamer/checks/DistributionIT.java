@@ -182,13 +182,27 @@ class DistributionIT {
     }
 
     @Test
-    void aFirstStartServesBeforeItPreparesItsClasses() throws Exception {
+    void aDaemonWithoutAnArchiveLeavesNothingBehindToWriteOne() throws Exception {
         Path cache = directory.resolve("cache");
         try (DaemonProcess daemon =
                 new DaemonProcess(HOME.resolve("bin/gossamer"), directory, "n1", List.of(), Map.of())) {
             daemon.addVariable("GOSSAMER_CACHE_DIR", cache.toString());
             TraceServer.of(daemon.start());
             assertThat(archivesIn(cache)).isEmpty();
+            assertThat(ProcessHandle.allProcesses()
+                            .filter(process -> hasVariable(process, "GOSSAMER_CACHE_DIR=" + cache)))
+                    .as("no script waits to start further daemons")
+                    .noneMatch(
+                            process -> process.info().commandLine().orElse("").contains("bin/gossamer agent"));
+        }
+    }
+
+    private static boolean hasVariable(ProcessHandle process, String assignment) {
+        try {
+            return Files.readString(Path.of("/proc/" + process.pid() + "/environ"), StandardCharsets.ISO_8859_1)
+                    .contains(assignment);
+        } catch (IOException ended) {
+            return false;
         }
     }
 

@@ -122,6 +122,30 @@ class PackagesIT {
         asRoot("dpkg --no-triggers --purge gossamer && test ! -e /usr/lib/gossamer && test ! -e /etc/gossamer");
     }
 
+    @Test
+    void theDebianPackageBringsItsClassArchives() throws Exception {
+        needPackages();
+        Needs.that(Files.exists(Path.of("/etc/debian_version")), "this is a Debian system");
+        installDeb();
+
+        String script = """
+                unset GOSSAMER_CDS
+                export GOSSAMER_JAVA_OPTS=-Xlog:class+load:file=loaded
+                gossamer members --at 127.0.0.1:1 2>/dev/null || true
+                grep -o 'gossamer.proto.MembersRequest source.*' loaded
+                gossamer agent --set probe.period=never 2>/dev/null || true
+                grep -o 'gossamer.config.ConfigLoader source.*' loaded
+                ls -A
+                """;
+        assertThat(asUser(script).lines())
+                .as("both come from an archive, and no cache was made to write one")
+                .containsExactly(
+                        "gossamer.proto.MembersRequest source: shared objects file",
+                        "gossamer.config.ConfigLoader source: shared objects file",
+                        "loaded",
+                        "loaded.0");
+    }
+
     /** {@code QuickStartIT} does the same with the same runtime from the tarball, and {@code SystemdIT} gets pages from this package. */
     @Test
     @Tag("soak")
@@ -144,8 +168,10 @@ class PackagesIT {
                     .as(kind.name())
                     .isLessThanOrEqualTo(160_000_000);
         }
-        String withoutArchives = "mkdir /mnt/bare; tar -C /mnt/bare --exclude archives -xzf '%s'; tar -C /mnt/bare -cz . | wc -c";
-        assertThat(Long.parseLong(asRoot(withoutArchives.formatted(Packages.TARBALL.in(ClusterTest.checkout()))).strip()))
+        String withoutArchives =
+                "mkdir /mnt/bare; tar -C /mnt/bare --exclude archives -xzf '%s'; tar -C /mnt/bare -cz . | wc -c";
+        assertThat(Long.parseLong(asRoot(withoutArchives.formatted(Packages.TARBALL.in(ClusterTest.checkout())))
+                        .strip()))
                 .isLessThanOrEqualTo(110_000_000);
         assertThat(asRoot("cd \"$CHECKOUT\"/node/target/packages; sha256sum -c SHA256SUMS"))
                 .hasLineCount(4);

@@ -64,6 +64,10 @@ class InstallationIT {
 
         assertThat(host.sh("rpm -i --nodeps *.rpm")).contains("gossamer init --service");
         assertThat(startAndRecord()).contains("Started gossamer-calls.service", "TCP and DNS packets", "--no-calls");
+        String started = "systemctl show -P InvocationID gossamer gossamer-calls";
+        String before = host.sh(started);
+        assertThat(host.sh(START)).contains("Nothing changed");
+        assertThat(host.sh(started)).isEqualTo(before);
         host.sh("rpm -U --force --nodeps *.rpm; systemctl is-enabled gossamer");
         awaitRecordFrom(PACKAGED);
         host.await(60, STATUS, MEASURED);
@@ -201,6 +205,7 @@ class InstallationIT {
         assertThat(host.sh("GOSSAMER_JAVA_OPTS=-XX:StartFlightRecording=filename=cli.jfr gossamer version; " + PACKAGED
                         + "/runtime/bin/jfr summary cli.jfr"))
                 .contains("jdk.ExecutionSample");
-        host.sh("GOSSAMER_CACHE_DIR=/srv/cache GOSSAMER_CDS=train gossamer agent; ls /srv/cache/agent-*.jsa");
+        assertThat(host.sh("GOSSAMER_CDS= GOSSAMER_JAVA_OPTS=-Xlog:class+load gossamer members"))
+                .contains("io.gossamer.proto.MembersReply source: shared objects file");
     }
 }
