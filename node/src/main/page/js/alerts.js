@@ -21,6 +21,7 @@ const changedAt = (alert) => alert.resolvedAt ?? alert.firingAt ?? alert.pending
 const notesOf = (alert) => [
   alert.acknowledged && "acknowledged by " + alert.acknowledgedBy,
   alert.silenced && "silenced",
+  alert.lapsed && "not recovered",
   alert.inhibited && html`<${Term} name="inhibited" />`,
 ].filter(Boolean).map((note) => html` <span class="badge">${note}</span>`);
 

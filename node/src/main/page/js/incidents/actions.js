@@ -1,5 +1,5 @@
 // @ts-check
-// Acknowledging and silencing an incident, which applies to each of its open alerts, and adding notes to it.
+// Acknowledging, closing and silencing an incident, which applies to each of its open alerts, and adding notes to it.
 import { html, useState } from "../ui.js";
 import { post } from "../api.js";
 import { Checkbox, DURATIONS, DialogButton, FormDialog, Input, Select } from "../forms.js";
@@ -29,6 +29,8 @@ export function Actions({ alerts, onChange }) {
     ${open.length > 0 && html`<button class=${waiting.length ? "main" : ""} id="acknowledge" disabled=${!waiting.length} onClick=${() => setDialog("acknowledge")}>
       ${waiting.length ? "Acknowledge" : "✓ Acknowledged"}</button>`}
     <button id="silence" onClick=${() => setDialog("silence")}>Silence</button>
+    ${alerts[0]?.unconfirmedSince && html`<button id="close-incident" onClick=${() => setDialog("close")}>Close</button>`}
+    ${dialog === "close" && html`<${Close} alert=${alerts[0]} close=${close} />`}
     ${dialog === "acknowledge" && html`<${Acknowledge} alerts=${waiting} close=${close} />`}
     ${dialog === "silence" && html`<${Silence} alerts=${open.length ? open : alerts.slice(0, 1)} close=${close} />`}
   </div>`;
@@ -75,6 +77,13 @@ function Acknowledge({ alerts, close }) {
   };
   return html`<${FormDialog} title="Acknowledge this incident" action="Acknowledge" send=${send} close=${close}>
     <p class="soft">It stays open until it resolves, but is no longer repeated or escalated.</p><${Signature} /><//>`;
+}
+
+/** @param {{alert: any, close: () => void}} props */
+function Close({ alert, close }) {
+  const send = (/** @type {Fields} */ fields) => post("close-alert", { alertId: alert.id, by: signature(fields).by });
+  return html`<${FormDialog} title="Close this incident" action="Close incident" send=${send} close=${close}>
+    <p class="soft">Its trouble is no longer seen, but no recovery was measured. Its receivers are told so.</p><${Name} /><//>`;
 }
 
 /** @param {any} alert @returns {Fields} */

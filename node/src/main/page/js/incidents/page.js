@@ -108,9 +108,9 @@ function Head({ incident, time, entries, onChange }) {
   const services = servicesOf(incident);
   const answer = (/** @type {any} */ label, /** @type {any} */ value) => value && html`<div><dt class="label">${label}</dt><dd>${value}</dd></div>`;
   const hosts = cause?.nodes.slice(0, 4).map((/** @type {string} */ name) => html`<a href=${nodeTo(name, time)}>${name}</a>${" "}`);
-  return html`<section class=${"card banner incident-head is-" + (resolvedAt ? "ok" : levelOf(severity))} id="incident">
+  return html`<section class=${"card banner incident-head is-" + (resolvedAt && !lead.lapsed ? "ok" : levelOf(severity))} id="incident">
     <div class="row small"><${Severity} severity=${severity} />
-      ${resolvedAt ? html`<${Tag} level="ok">resolved<//><span class="soft">after ${lasted(incident)}${lead.resolveReason && ": " + lead.resolveReason}</span>`
+      ${resolvedAt ? html`<${Tag} level=${lead.lapsed ? levelOf("warning") : "ok"}>${lead.lapsed ? "not recovered" : "resolved"}<//><span class="soft">after ${lasted(incident)}${lead.resolveReason && ": " + lead.resolveReason}</span>`
         : lead.state === "PENDING" ? html`<${Term} name="pending" />` : html`<span class="soft">Open for ${lasted(incident)}</span>`}
       ${lead.silenced && html`<span class="badge">silenced</span>`}
       ${lead.acknowledged && html`<span class="soft wrap" id="acknowledged">· acknowledged by ${lead.acknowledgedBy}${lead.acknowledgeComment && ": " + lead.acknowledgeComment}</span>`}</div>

@@ -76,10 +76,13 @@ final class AlertCommands {
                     "only firing alerts can be closed");
         }
         String person = request.getBy().isBlank() ? "an operator" : request.getBy();
-        return markClosed(Lapses.lead(view, alert), person, CLOSE_ATTEMPTS)
+        AlertRecord lead = Lapses.lead(view, alert);
+        boolean unseen = Lapses.measuredParts(view, lead).stream()
+                .allMatch(part -> part.hasUnjudgedSince() || part.hasClearSince());
+        return markClosed(lead, person, CLOSE_ATTEMPTS)
                 .thenApply(
                         marked -> Replies.changed(
-                                alert.hasUnjudgedSince() || alert.hasClearSince()
+                                unseen
                                         ? "closed"
                                         : "its trouble is still measured, so it stays open until that ends or becomes usual; to stop its messages, acknowledge or silence it"));
     }

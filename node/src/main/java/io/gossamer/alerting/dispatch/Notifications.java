@@ -3,6 +3,7 @@ package io.gossamer.alerting.dispatch;
 import io.gossamer.alerting.paging.Announcements;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.control.AlertTexts;
+import io.gossamer.detect.Lapses;
 import io.gossamer.notify.PersonalData;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
@@ -11,7 +12,6 @@ import io.gossamer.proto.EvidenceRecord;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.StateMoment;
 import io.gossamer.text.Escape;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -23,9 +23,6 @@ final class Notifications {
     static final int VERSION = 1;
 
     private static final int SERVICES_NAMED_MAX = 4;
-
-    /** A reminder of trouble that has not been seen for this long says so. */
-    private static final long UNCONFIRMED_NANOS = Duration.ofMinutes(10).toNanos();
 
     private Notifications() {}
 
@@ -70,7 +67,7 @@ final class Notifications {
                 && alert.hasUnjudgedSince()
                 && record.getQueuedAt().getStateNanos()
                                 - alert.getUnjudgedSince().getStateNanos()
-                        >= UNCONFIRMED_NANOS) {
+                        >= Lapses.UNCONFIRMED_NANOS) {
             notification.setSummary(notification.getSummary().replaceFirst("\\.$", "") + "; last seen at "
                     + Instant.ofEpochSecond(alert.getUnjudgedSince().getWallUnixMillis() / 1_000)
                     + ", and no recovery has been measured since");

@@ -220,6 +220,9 @@ final class AlertBook {
         AlertRule severityOf =
                 before.getRule().equals(Rules.MANY_ALERTS) ? rules.rule(before.getKey(), "", labels) : rule;
         AlertRecord.Builder after = before.toBuilder().clearClearSince().clearUnjudgedSince();
+        if (before.getRule().equals(CausePlan.RULE)) {
+            Lapses.unconfirmedSince(incidents.view(), before, now).ifPresent(after::setUnjudgedSince);
+        }
         incidents.setSeverity(
                 after, Severities.max(severityOf.severity(), detection.details().getSeverity()));
         long pendingNanos = now.getStateNanos() - before.getPendingAt().getStateNanos();
