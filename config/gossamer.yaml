@@ -28,7 +28,7 @@ network:
   # secret: ""                          # empty, or 16 to 256 characters
   # Read network.secret from this file instead.
   # secret_file:                        # a path
-  # Address to listen on. Empty: all addresses.
+  # Address to listen on. Empty: all addresses, or 127.0.0.1 without a secret.
   # bind: ""                            # an IP address or a host name, without a port
   # Address that other nodes connect to. Set it behind NAT or on a host with several addresses.
   # advertise: ""                       # an IP address or a host name, without a port
@@ -47,7 +47,7 @@ network:
     # http: 7405                        # a whole number from 0 to 65535
   # Further source addresses of members that connect without TLS, such as a NAT gateway.
   # peer_sources: []                    # a list, each an IP address or CIDR range
-  # Start without a secret even though this node had one. Needed for one start only.
+  # Without a secret, listen beyond loopback, where any host can join and read. Also lets a node drop its secret.
   # allow_no_secret: false              # true or false
 
 membership:

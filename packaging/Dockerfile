@@ -14,4 +14,5 @@ USER 7401:7401
 VOLUME /var/lib/gossamer
 EXPOSE 7401/udp 7401 7402/udp 7403 7404 7405
 ENTRYPOINT ["gossamer"]
+# Without GOSSAMER_NETWORK__SECRET or a configuration from `init`, it listens only on the container's loopback.
 CMD ["agent"]

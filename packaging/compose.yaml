@@ -1,5 +1,6 @@
 # A mesh of three nodes on one machine. The web UI is at http://localhost:7405/.
 #   mvn package -DskipTests
+#   echo "MESH_SECRET=$(openssl rand -hex 24)" >packaging/.env
 #   docker compose -f packaging/compose.yaml up -d
 #   docker compose -f packaging/compose.yaml exec n1 gossamer status --wait
 name: gossamer
@@ -11,6 +12,7 @@ x-node: &node
   restart: on-failure:5
   stop_grace_period: 30s
   environment:
+    GOSSAMER_NETWORK__SECRET: ${MESH_SECRET:?put it in packaging/.env, as the top of this file shows}
     GOSSAMER_NETWORK__JOIN: n1,n2,n3
     GOSSAMER_RAFT__FOUNDERS: n1,n2,n3
     # Accept traces from Docker's networks.

@@ -118,6 +118,9 @@ public final class DaemonProcess implements AutoCloseable {
         if (!shippedDefaults && watchesHosts(launcher) && !environment.containsKey("GOSSAMER_HOST__WATCH")) {
             all.putIfAbsent("host.watch", "false");
         }
+        if (!bind.startsWith("127.") && all.keySet().stream().noneMatch(key -> key.startsWith("network.secret"))) {
+            all.put("network.allow_no_secret", "true"); // such an address is in a lab's own network
+        }
         all.put("network.ports.gossip", String.valueOf(portBase));
         all.put("network.ports.stamp", String.valueOf(portBase + 1));
         all.put("network.ports.raft", String.valueOf(portBase + 2));

@@ -71,8 +71,11 @@ final class ConfigSchema {
                     "\"\"",
                     "Shared key that encrypts and authenticates gossip; the same on every node. Prefer secret_file.")
             .asSecret());
-    static final ConfigKey<Optional<String>> NETWORK_BIND =
-            key("network.bind", Scalars.host(), "\"\"", "Address to listen on. Empty: all addresses.");
+    static final ConfigKey<Optional<String>> NETWORK_BIND = key(
+            "network.bind",
+            Scalars.host(),
+            "\"\"",
+            "Address to listen on. Empty: all addresses, or 127.0.0.1 without a secret.");
     static final ConfigKey<Optional<String>> NETWORK_ADVERTISE = key(
             "network.advertise",
             Scalars.host(),

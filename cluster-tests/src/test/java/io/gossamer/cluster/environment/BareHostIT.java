@@ -51,6 +51,7 @@ class BareHostIT {
 
     private static void assertRuns(Sandbox host, Map<String, String> environment, List<String> prefix)
             throws Exception {
+        environment.put(Sandbox.OPEN_MESH, "false");
         host.start("agent", environment, words(prefix, "agent"));
         host.awaitLog("agent", "transport epoll", 120);
         Await.until("`status --wait` ends well", 120, () -> {

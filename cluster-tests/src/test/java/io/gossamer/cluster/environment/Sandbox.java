@@ -25,6 +25,8 @@ import java.util.concurrent.TimeUnit;
  */
 final class Sandbox implements AutoCloseable {
     static final String LAUNCHER = "/mnt/gossamer/bin/gossamer";
+    /** Is true for what is started in a network of its own. */
+    static final String OPEN_MESH = "GOSSAMER_NETWORK__ALLOW_NO_SECRET";
 
     private static final String ROOMS = """
             mount --make-rprivate /
@@ -137,6 +139,7 @@ final class Sandbox implements AutoCloseable {
         builder.environment().clear();
         builder.environment().put("GOSSAMER_HOST__WATCH", "false"); // the machine is shared with other tests
         builder.environment().put("GOSSAMER_JAVA_OPTS", System.getenv().getOrDefault("GOSSAMER_JAVA_OPTS", ""));
+        builder.environment().put(OPEN_MESH, String.valueOf(ownNetwork));
         builder.environment().putAll(environment);
         Process process = builder.start();
         started.put(name, process);

@@ -216,7 +216,7 @@ final class PeerChecks {
             results.add(CheckResult.warn(
                     "back",
                     "cannot check the reverse direction without a local daemon",
-                    StartAdvice.or("start one: gossamer agent --join " + peer.host())));
+                    StartAdvice.or("start one with the line that `gossamer invite` prints on " + peer.host())));
             return;
         }
         String us = own.get().getNode().getId();

@@ -27,14 +27,14 @@ import picocli.CommandLine.Mixin;
         description = {
             "Run the daemon in the foreground.",
             "",
-            "On the first host:   gossamer agent",
-            "On the others:       gossamer agent --join HOST[:PORT]",
+            "Run `gossamer init` first: it generates the mesh's secret, and prints the line for the other hosts.",
+            "Without a secret, the daemon listens only on loopback.",
             "",
             "SIGTERM stops the node; the mesh marks it stopped and expects it to return.",
             "`gossamer leave` removes it permanently. SIGHUP reloads the configuration.",
             "Flags override environment variables (GOSSAMER_NETWORK__PORTS__HTTP), which override the file.",
             "",
-            "Example: gossamer agent --join host1 --zone eu/fra"
+            "Example: gossamer init --zone eu/fra && gossamer agent"
         })
 public final class AgentVerb extends Verb {
     @Mixin
@@ -48,9 +48,10 @@ public final class AgentVerb extends Verb {
             markReloadable();
         }
         Resolver.disableJvmCache(); // loading the configuration may look up this host
-        GossamerConfig config = load();
+        GossamerConfig given = load();
         Path ofUser = Path.of(terminal().environment().getOrDefault("HOME", "/"), ".config/gossamer/gossamer.yaml");
-        new SecuredMarker(settings.source(terminal()).orElse(ofUser)).check(config);
+        new SecuredMarker(settings.source(terminal()).orElse(ofUser)).check(given);
+        GossamerConfig config = OpenMeshGuard.confinesToLoopback(given) ? onLoopback() : given;
 
         Daemon daemon = start(config);
         Thread stop = new Thread(daemon::stop, "stop");
@@ -88,6 +89,12 @@ public final class AgentVerb extends Verb {
                             options.file(),
                             e);
         }
+    }
+
+    /** Reloads keep this address too. */
+    private GossamerConfig onLoopback() {
+        settings.settings.put("network.bind", "127.0.0.1");
+        return settings.load(terminal()).config();
     }
 
     /** At startup and on every reload. */

@@ -21,7 +21,7 @@ record SecuredMarker(Path configuration) {
     }
 
     void check(GossamerConfig config) {
-        if (config.network().secret().isEmpty() && !SecurityConfig.of(config).allowNoSecret() && Files.exists(file())) {
+        if (SecurityConfig.isLocalOnly(config) && Files.exists(file())) {
             throw new CommandException(
                     ExitCode.NOT_STARTED,
                     configuration + " had a mesh secret, but network.secret is no longer set; restore it, or delete "

@@ -51,7 +51,10 @@ public final class SettingOptions {
     @Option(names = "--data-dir", paramLabel = "DIR", description = "Directory for identity and history.")
     String dataDir;
 
-    @Option(names = "--bind", paramLabel = "ADDRESS", description = "Listen on this address only (default: all).")
+    @Option(
+            names = "--bind",
+            paramLabel = "ADDRESS",
+            description = "Listen on this address only (default: all, or 127.0.0.1 without a secret).")
     String bind;
 
     @Option(

@@ -29,10 +29,14 @@ public final class JoinLines {
                 " --join " + Escape.shell(seeds.stream().map(Endpoint::toString).collect(Collectors.joining(",")))
                         + sharedFlags(config, !secret.isEmpty());
         InviteReply.Builder reply = InviteReply.newBuilder().setContainsSecret(!secret.isEmpty());
-        if (secret.isEmpty()) {
+        if (secret.isEmpty() && !SecurityConfig.of(config).allowNoSecret()) {
             reply.setCommand("gossamer agent" + flags)
                     .addNotes(
-                            "This mesh has no secret, so any host can join. For the service, set network.join in its file.");
+                            "This mesh has no secret, so only nodes on this host can join. `gossamer init` sets up a mesh for other hosts.");
+        } else if (secret.isEmpty()) {
+            reply.setCommand("gossamer agent" + flags + " --set network.allow_no_secret=true")
+                    .addNotes(
+                            "This mesh has no secret, so any host can join. For the service, set network.join and network.allow_no_secret in its file.");
         } else {
             String pipe = "printf %s " + Escape.shell(secret) + " | ";
             reply.setCommand(pipe + "gossamer init --secret-file -" + flags + " && gossamer agent")

@@ -80,7 +80,10 @@ final class OnboardingService {
         add(reply, "OTEL_EXPORTER_OTLP_ENDPOINT", (needsToken ? "https://" : "http://") + address(request.getRemote()));
         if (!needsToken) {
             if (request.getRemote()) {
-                reply.addNotes("Add the application's network to tracing.allow_from on this node.");
+                reply.addNotes(
+                        SecurityConfig.isLocalOnly(context.config())
+                                ? "This node has no secret, so other hosts cannot reach it. Run `gossamer init`, and restart it."
+                                : "Add the application's network to tracing.allow_from on this node.");
             }
             return CompletableFuture.completedFuture(reply.build());
         }

@@ -79,7 +79,7 @@ public record SecurityConfig(
             "network.allow_no_secret",
             Scalars.toggle(),
             "false",
-            "Start without a secret even though this node had one. Needed for one start only.");
+            "Without a secret, listen beyond loopback, where any host can join and read. Also lets a node drop its secret.");
     private static final ConfigKey<List<String>> NAMES = ConfigKey.of(
                     "tls.names",
                     Plurals.list(Scalars.text("a DNS name or IP address", "(\\*\\.)?[A-Za-z0-9_.:-]{1,253}")),
@@ -192,10 +192,19 @@ public record SecurityConfig(
                 .toAbsolutePath();
     }
 
+    /** Whether this node has no secret, and other hosts cannot reach it. */
+    public static boolean isLocalOnly(GossamerConfig config) {
+        return config.network().secret().isEmpty() && !of(config).allowNoSecret;
+    }
+
     /** What a configuration leaves unprotected, each with its remedy. */
     public static List<String> exposures(GossamerConfig config) {
         List<String> open = new ArrayList<>();
         SecurityConfig security = of(config);
+        if (isLocalOnly(config)) {
+            return List.of(
+                    "no secret: this node listens only on loopback, where any local user can read, make changes and join; `gossamer init` sets up a mesh for other hosts");
+        }
         if (config.network().secret().isEmpty()) {
             open.add(
                     "no secret: traffic is unencrypted and any host can join; set network.secret, or start with `gossamer init`");

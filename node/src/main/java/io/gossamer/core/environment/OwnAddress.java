@@ -97,6 +97,11 @@ public final class OwnAddress {
         return isLiteral(host) || host.matches("(?i)(.*\\.|ip6-)?localhost[46]?(\\..*)?");
     }
 
+    /** Whether the address or name stands for loopback on every host. */
+    public static boolean isLoopbackEverywhere(String host) {
+        return meansLoopback(host) && isLoopback(host);
+    }
+
     /** Whether this host has no route to any address of another. False if the name does not resolve. Sends nothing to that host. */
     public static boolean lacksRouteTo(String host) {
         return lacksRouteTo(host, address -> HostNetwork.sourceTowards(address).isPresent());

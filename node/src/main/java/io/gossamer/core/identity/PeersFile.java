@@ -48,6 +48,15 @@ public final class PeersFile {
         return written;
     }
 
+    /** Reads the file of a directory that is not locked yet. Empty if it is missing or damaged. */
+    public static List<Endpoint> peek(Path dataDirectory) {
+        try {
+            return parse(Files.readString(dataDirectory.resolve(FILE))).orElse(List.of());
+        } catch (IOException unreadable) {
+            return List.of();
+        }
+    }
+
     /** The first {@value #PEERS_MAX}; a list that is already on disk costs nothing. */
     public void write(Collection<Endpoint> peers) throws DataDirectoryException {
         Set<Endpoint> distinct = new LinkedHashSet<>(peers);
