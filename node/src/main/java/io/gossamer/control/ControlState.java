@@ -45,6 +45,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
     private volatile List<RefreshTokenRecord> refreshTokens = List.of();
     private volatile List<NoteRecord> notes = List.of();
     private volatile List<LogDeletionRecord> logDeletions = List.of();
+    private volatile long secretsDroppedIndex;
     private long index;
     private long restores;
     private long stateNanos;
@@ -58,7 +59,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
                 counts,
                 alert -> Quotations.erase(alert, alert.getPendingAt().getWallUnixMillis(), logDeletions));
         this.operators = new OperatorTable(limits, counts);
-        this.targets = new TargetBook(limits, counts);
+        this.targets = new TargetBook(limits, counts, () -> secretsDroppedIndex = index);
         this.tally = tally;
     }
 
@@ -100,6 +101,11 @@ public final class ControlState implements CommandLog.ReplicatedState {
     /** Called on the applying thread after each command and restore; must be quick and must not throw. */
     public synchronized void onChange(Consumer<ControlView> listener) {
         listeners.add(listener);
+    }
+
+    @Override
+    public long secretsDroppedIndex() {
+        return secretsDroppedIndex;
     }
 
     @Override
@@ -145,6 +151,7 @@ public final class ControlState implements CommandLog.ReplicatedState {
             case DELETE_LOGS -> {
                 logDeletions = LogDeletionTable.add(logDeletions, command.getDeleteLogs(), stateNanos);
                 alerts.censorAll();
+                secretsDroppedIndex = index;
             }
             case ADD_SILENCE -> operators.addSilence(command.getAddSilence(), now);
             case EXPIRE_SILENCE ->
@@ -159,7 +166,17 @@ public final class ControlState implements CommandLog.ReplicatedState {
             case SECURITY -> security = SecurityTable.apply(security, command.getSecurity());
             case SIGN_OUTS ->
                 signOuts = SignOutTable.merge(signOuts, command.getSignOuts().getSignOutsList(), wallUnixMillis);
-            case MESH_CONFIG -> meshConfig = MeshConfigTable.apply(meshConfig, command.getMeshConfig());
+            case MESH_CONFIG -> {
+                int versions = meshConfig.getVersionsCount();
+                meshConfig = MeshConfigTable.apply(meshConfig, command.getMeshConfig());
+                if (meshConfig.getVersionsCount() <= versions) {
+                    secretsDroppedIndex = index; // it was refused, or has pushed a version out
+                }
+            }
+            case REDACT_MESH_CONFIG -> {
+                meshConfig = MeshConfigTable.redact(meshConfig, command.getRedactMeshConfig());
+                secretsDroppedIndex = index;
+            }
             case REFRESH_TOKEN -> refreshTokens = RefreshTokenTable.apply(refreshTokens, command.getRefreshToken());
             case RETIME_MUTES -> operators.retime(command.getRetimeMutes(), stateNanos);
             case TICK -> {
@@ -232,6 +249,11 @@ public final class ControlState implements CommandLog.ReplicatedState {
         }
         index = snapshotIndex;
         restores++;
+        // A snapshot does not say whether a secret was dropped before it, only whether one can have been.
+        boolean heldSecrets = snapshot.getMeshConfig().getVersionsCount() > 1
+                || snapshot.getUsesTargetChanges()
+                || snapshot.getLogDeletionsCount() > 0;
+        secretsDroppedIndex = heldSecrets ? snapshotIndex : 0;
         security = snapshot.getSecurity();
         signOuts = snapshot.getSignOutsList();
         meshConfig = snapshot.getMeshConfig();

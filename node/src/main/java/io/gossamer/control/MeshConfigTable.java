@@ -31,6 +31,17 @@ public final class MeshConfigTable {
         return 2 * versions.size() >= VERSIONS_MAX || 2 * bytes >= HISTORY_BYTES_MAX;
     }
 
+    /** Replaces the document of a version other than the current one. */
+    static MeshConfigState redact(MeshConfigState before, MeshConfigRecord redacted) {
+        MeshConfigState.Builder after = before.toBuilder();
+        for (int i = 0; i < before.getVersionsCount() - 1; i++) {
+            if (before.getVersions(i).getVersion() == redacted.getVersion()) {
+                after.getVersionsBuilder(i).setDocument(redacted.getDocument());
+            }
+        }
+        return after.build();
+    }
+
     static MeshConfigState apply(MeshConfigState before, MeshConfigRecord next) {
         if (next.getVersion() != current(before).getVersion() + 1) {
             return before;

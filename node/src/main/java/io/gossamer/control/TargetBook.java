@@ -13,13 +13,15 @@ final class TargetBook {
 
     private final ControlLimits limits;
     private final Counts counts;
+    private final Runnable onSecretDropped;
     private final TreeMap<String, TargetRecord> targets = new TreeMap<>();
     private boolean usesChanges;
     private boolean many;
 
-    TargetBook(ControlLimits limits, Counts counts) {
+    TargetBook(ControlLimits limits, Counts counts, Runnable onSecretDropped) {
         this.limits = limits;
         this.counts = counts;
+        this.onSecretDropped = onSecretDropped;
     }
 
     /** A copy, by name. */
@@ -46,8 +48,17 @@ final class TargetBook {
     }
 
     void remove(String name) {
-        if (targets.remove(name) == null) {
+        TargetRecord removed = targets.remove(name);
+        if (removed == null) {
             counts.add("target_unknown");
+        } else {
+            dropped(removed);
+        }
+    }
+
+    private void dropped(TargetRecord target) {
+        if (!target.getFullUrl().isEmpty()) {
+            onSecretDropped.run();
         }
     }
 
@@ -69,6 +80,9 @@ final class TargetBook {
                 counts.add("targets_full");
             } else {
                 bytes += growth;
+                if (old != null) {
+                    dropped(old);
+                }
                 targets.put(
                         target.getName(),
                         target.toBuilder()

@@ -9,6 +9,7 @@ import io.gossamer.core.logging.LogLevels;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.outbound.Resolver;
 import io.gossamer.core.rpc.Replies;
+import io.gossamer.daemon.config.MeshConfigModule;
 import io.gossamer.daemon.ground.StartException;
 import io.gossamer.proto.ChangeReply;
 import java.util.concurrent.Callable;
@@ -143,7 +144,8 @@ public final class Daemon {
         reply.complete(Replies.changed("this node is leaving permanently; its history stays in its data directory"
                 + (meshEnds ? "" : ", and it rejoins if it is started again")));
         long announcedNanos = System.nanoTime();
-        await("archiving of the Raft log", consensus.leaveGroup(), ARCHIVE_SECONDS);
+        await("the deletion of the Raft log", consensus.leaveGroup(), ARCHIVE_SECONDS);
+        modules.get(MeshConfigModule.class).deleteCopy();
         pause(announcedNanos);
         membership.forgetMesh(meshEnds);
         close();

@@ -331,7 +331,7 @@ final class Modules implements AutoCloseable {
         add(new SelfHealthModule(context, replication, links, alerting.evaluations(), telemetry.warmUps()::hasStarted));
         add(new QuarantineModule(context));
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
-        add(new MeshConfigModule(context, replication, meshConfig, local, reload::use));
+        add(new MeshConfigModule(context, replication, membership::view, meshConfig, local, reload::use));
         StatusModule status = add(new StatusModule(context, membership, replication, links, alerting));
         add(new OverviewModule(context, status, replication, links, targets, alerting, diagnosis));
     }

@@ -47,7 +47,9 @@ public enum Capability {
     /** Relays, compact summaries and 10,000 targets. */
     RELAY(11),
     /** Deletion of log lines. */
-    LOG_DELETION(21);
+    LOG_DELETION(21),
+    /** Removal of replaced credentials from the history of the mesh-wide configuration. */
+    CONFIG_REDACTION(23);
 
     private final int bit;
 

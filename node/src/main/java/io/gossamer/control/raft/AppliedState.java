@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +35,8 @@ public final class AppliedState {
     private final LogEntry.SeedAssembly seed = new LogEntry.SeedAssembly();
     /** The group's first state is whole; the same on every replica at the same index. */
     private boolean hasSeed;
+
+    private final AtomicBoolean secretDropped = new AtomicBoolean();
 
     private int recentBytes;
     private Optional<NodeId> group = Optional.empty();
@@ -60,6 +63,16 @@ public final class AppliedState {
 
     public synchronized long index() {
         return index;
+    }
+
+    /** See {@link ReplicatedState#secretsDroppedIndex}. */
+    public long secretsDroppedIndex() {
+        return state.secretsDroppedIndex();
+    }
+
+    /** Whether a command has dropped a secret since the last call. */
+    public boolean pollSecretDropped() {
+        return secretDropped.getAndSet(false);
     }
 
     public synchronized Optional<NodeId> group() {
@@ -106,6 +119,7 @@ public final class AppliedState {
         switch (LogEntry.kind(entry)) {
             case LogEntry.COMMAND -> applyCommand(at, LogEntry.commandOf(entry));
             case LogEntry.SEED -> applySeed(at, entry);
+            case LogEntry.PADDING -> {}
             default -> tally.count("entries_skipped", "unknown_kind"); // of a newer version
         }
         index = at;
@@ -124,6 +138,9 @@ public final class AppliedState {
     private void applyCommand(long at, byte[] command) {
         try {
             state.apply(at, command);
+            if (at > 0 && state.secretsDroppedIndex() == at) {
+                secretDropped.set(true);
+            }
         } catch (RuntimeException broken) {
             // The same on every node, so nobody diverges; an Error is not caught: it may be this node's alone.
             tally.count("commands_failed");

@@ -34,7 +34,8 @@ public final class CapabilityGuard {
             new Fields(155, 159, Capability.SIGN_OUTS),
             new Fields(160, 169, Capability.RELAY),
             new Fields(190, 194, Capability.INCIDENT_NOTES),
-            new Fields(200, 204, Capability.LOG_DELETION));
+            new Fields(200, 204, Capability.LOG_DELETION),
+            new Fields(210, 214, Capability.CONFIG_REDACTION));
 
     private CapabilityGuard() {}
 

@@ -35,6 +35,11 @@ public interface CommandLog extends AutoCloseable {
 
         /** Replaces everything. */
         void restore(long index, byte[] snapshot);
+
+        /** The log and the snapshots before this index may hold a secret that the state no longer has; 0 if none do. Not replicated. */
+        default long secretsDroppedIndex() {
+            return 0;
+        }
     }
 
     /** The command was not applied; nothing changed. Retry, at {@code leader} if it is known. */

@@ -7,11 +7,12 @@ import java.util.List;
 
 /**
  * The frame around what goes into the log: {@code [kind 1 B][payload]}. A command's payload is the command; a seed's is
- * {@code [chunk u16][chunks u16][bytes]}, one part of the state that a recovered group starts from.
+ * {@code [chunk u16][chunks u16][bytes]}, one part of the state that a recovered group starts from. Padding changes nothing.
  */
 public final class LogEntry {
     public static final byte COMMAND = 1;
     public static final byte SEED = 2;
+    public static final byte PADDING = 3;
     private static final int SEED_CHUNK_BYTES = CommandLog.COMMAND_BYTES_MAX;
     private static final int SEED_CHUNKS_MAX = 512;
     private static final int SEED_HEADER_BYTES = 5;
@@ -20,6 +21,10 @@ public final class LogEntry {
 
     public static byte[] command(byte[] command) {
         return ByteBuffer.allocate(1 + command.length).put(COMMAND).put(command).array();
+    }
+
+    public static byte[] padding(int bytes) {
+        return ByteBuffer.allocate(bytes).put(PADDING).array();
     }
 
     public static byte kind(byte[] entry) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -51,6 +52,7 @@ public final class IdentityReset {
         try {
             Files.createDirectory(aside, AtomicFile.OWNER_DIRECTORY);
             for (Path part : parts) {
+                Files.setLastModifiedTime(part, FileTime.from(now)); // the Raft log expires by this time
                 Files.move(part, aside.resolve(part.getFileName()), StandardCopyOption.ATOMIC_MOVE);
             }
             AtomicFile.syncDirectory(held.path());

@@ -11,11 +11,14 @@ import io.gossamer.control.security.SignInConfig;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.text.CredentialMasker;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -80,6 +83,52 @@ final class Credentials {
             if (config.get(key).isPresent()) {
                 masked = masked.put(key, inPlaceOf(key, config.get(key).get(), items));
             }
+        }
+        return masked;
+    }
+
+    /** An earlier version, with masks for the credentials that {@code current} has nowhere. */
+    static SharedConfig withoutReplaced(SharedConfig earlier, SharedConfig current) {
+        Set<Object> inUse = new HashSet<>();
+        LISTS.forEach(key -> current.get(key).ifPresent(value -> addContents(value, inUse)));
+        SharedConfig masked = masked(earlier);
+        SharedConfig result = earlier;
+        for (String key : LISTS) {
+            if (earlier.get(key).isPresent()) {
+                result = result.put(
+                        key, keepUsed(earlier.get(key).get(), masked.get(key).orElseThrow(), inUse));
+            }
+        }
+        return result;
+    }
+
+    private static void addContents(RawValue value, Set<Object> contents) {
+        contents.add(content(value));
+        if (value instanceof Mapping mapping) {
+            mapping.fields().values().forEach(part -> addContents(part, contents));
+        } else if (value instanceof Sequence sequence) {
+            sequence.items().forEach(item -> addContents(item, contents));
+        }
+    }
+
+    private static RawValue keepUsed(RawValue plain, RawValue masked, Set<Object> inUse) {
+        if (inUse.contains(content(plain)) || text(plain).contains(MASK)) {
+            return plain;
+        }
+        if (plain instanceof Mapping mapping && masked instanceof Mapping masks) {
+            Map<String, RawValue> fields = new LinkedHashMap<>(mapping.fields());
+            fields.replaceAll((name, part) -> keepUsed(part, masks.fields().getOrDefault(name, part), inUse));
+            return new Mapping(fields, plain.place());
+        }
+        if (plain instanceof Sequence sequence
+                && masked instanceof Sequence masks
+                && sequence.items().size() == masks.items().size()) {
+            return new Sequence(
+                    IntStream.range(0, sequence.items().size())
+                            .mapToObj(i -> keepUsed(
+                                    sequence.items().get(i), masks.items().get(i), inUse))
+                            .toList(),
+                    plain.place());
         }
         return masked;
     }

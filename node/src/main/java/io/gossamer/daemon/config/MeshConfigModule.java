@@ -7,6 +7,7 @@ import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
+import io.gossamer.model.MembershipView;
 import io.gossamer.notify.receiver.InertNotifier;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.proto.MeshConfigRecord;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,7 @@ public final class MeshConfigModule implements NodeModule {
     private final Function<GossamerConfig, String> reload;
     private final KeptSections kept = new KeptSections();
     private final MeshConfigService service;
+    private final HistoryRedactor redactor;
     private volatile GossamerConfig local;
     private volatile InForce inForce;
     private volatile List<String> failures = List.of();
@@ -42,6 +45,7 @@ public final class MeshConfigModule implements NodeModule {
     public MeshConfigModule(
             NodeContext context,
             ReplicationModule replication,
+            Supplier<MembershipView> members,
             MeshConfigReplica replica,
             GossamerConfig local,
             Function<GossamerConfig, String> reload) {
@@ -51,6 +55,7 @@ public final class MeshConfigModule implements NodeModule {
         this.local = local;
         this.reload = reload;
         this.inForce = new InForce(replica.current(), MeshConfigReplica.view(replica.current(), local));
+        this.redactor = new HistoryRedactor(context, replication, kept, members);
         this.service = new MeshConfigService(context, replication, replica, kept, () -> this.local, this::catchUp);
     }
 
@@ -90,6 +95,15 @@ public final class MeshConfigModule implements NodeModule {
                         + String.join(", ", view.sections());
     }
 
+    /** For a node that leaves: its copy on disk holds the mesh's credentials. */
+    public synchronized void deleteCopy() {
+        try {
+            replica.delete();
+        } catch (IOException e) {
+            LOG.warn("Failed to delete the mesh-wide configuration, which may hold credentials: {}", e.toString());
+        }
+    }
+
     private boolean offer() {
         ControlState control = replication.control();
         long index = control.view().index();
@@ -108,6 +122,7 @@ public final class MeshConfigModule implements NodeModule {
 
     private void retry() {
         offer();
+        redactor.check();
         InForce now = inForce;
         List<String> missing = unavailable(now.view());
         update(!missing.isEmpty() && !missing.equals(unavailable(MeshConfigReplica.view(now.record(), local))));
@@ -125,6 +140,7 @@ public final class MeshConfigModule implements NodeModule {
     private void catchUp() {
         offer();
         update(false);
+        redactor.check();
         service.rewriteIfDue();
     }
 

@@ -31,6 +31,7 @@ public final class MeshConfigReplica {
     private final Path file;
     private volatile MeshConfigCopy copy = MeshConfigCopy.getDefaultInstance();
     private volatile MeshConfigCopy saved;
+    private volatile boolean deleted;
 
     /** A damaged file does not stop the node, because Raft has the same content. */
     public MeshConfigReplica(Path dataDirectory) {
@@ -73,7 +74,7 @@ public final class MeshConfigReplica {
     /** Blocks on the disk if anything has changed. The gzip format supplies the checksum. */
     void save() throws IOException {
         MeshConfigCopy next = copy;
-        if (!next.equals(saved)) {
+        if (!deleted && !next.equals(saved)) {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             try (OutputStream out = new GZIPOutputStream(bytes)) {
                 next.writeTo(out);
@@ -81,6 +82,12 @@ public final class MeshConfigReplica {
             PrivateFiles.write(file, bytes.toByteArray());
             saved = next;
         }
+    }
+
+    /** Deletes the file, and saves nothing afterwards. Must not overlap with {@link #save}. */
+    void delete() throws IOException {
+        deleted = true;
+        Files.deleteIfExists(file);
     }
 
     /** The host's configuration with this copy in force. May read the files that the copy names. */

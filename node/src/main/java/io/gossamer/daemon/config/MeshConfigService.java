@@ -227,14 +227,34 @@ final class MeshConfigService {
             throw new CallFailure(CallFailure.Kind.CONFLICT, "no mesh-wide configuration was ever applied", "");
         }
         long wanted = request.getVersion() == 0 ? base.getVersion() - 1 : request.getVersion();
-        SharedConfig after = wanted == 0 ? SharedConfig.EMPTY : read(version(wanted));
+        List<String> warnings = new ArrayList<>();
+        SharedConfig after = wanted == 0 ? SharedConfig.EMPTY : withCurrentCredentials(wanted, read(base), warnings);
         return change(
                 base,
                 after,
                 author(request.getBy(), caller).setComment("rollback to version " + wanted),
                 request.getDryRun(),
                 false,
-                new ArrayList<>());
+                warnings);
+    }
+
+    /** A replaced credential never returns, even if {@link HistoryRedactor} has not removed it yet. */
+    private SharedConfig withCurrentCredentials(long version, SharedConfig current, List<String> warnings) {
+        SharedConfig earlier = Credentials.withoutReplaced(read(version(version)), current);
+        try {
+            SharedConfig restored = Credentials.unmasked(earlier, current);
+            if (!restored.yaml().equals(earlier.yaml())) {
+                warnings.add("Replaced credentials are not kept, so the current ones stay in use");
+            }
+            return restored;
+        } catch (WrongValueException gone) {
+            throw new CallFailure(
+                    CallFailure.Kind.CONFLICT,
+                    Escape.line(
+                            "version " + version + " needs " + gone.part() + ", which was erased when it was replaced"),
+                    "add it to the output of `gossamer config show " + version + "`, and apply that with --force",
+                    gone);
+        }
     }
 
     private MeshConfigRecord.Builder author(String by, Caller caller) {

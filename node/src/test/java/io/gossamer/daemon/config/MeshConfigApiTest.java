@@ -77,13 +77,18 @@ class MeshConfigApiTest {
             assertThatThrownBy(
                             () -> api.applyConfig(chat("SECRET3', colour: 'red").build()))
                     .hasMessageContaining("a.yaml:3: alerting.receivers.colour: unknown key");
-            replies.add(api.rollbackConfig(RollbackConfigRequest.getDefaultInstance()));
-            assertThat(api.applyConfig(chat("SECRET1").build()).getChanged()).isFalse();
+            ApplyConfigReply unchanged = api.rollbackConfig(RollbackConfigRequest.getDefaultInstance());
+            assertThat(unchanged.getChanged()).isFalse();
+            assertThat(unchanged.getWarningsList()).anyMatch(warning -> warning.contains("current ones stay in use"));
+            api.applyConfig(chat("SECRET2', timeout: '3s").build());
+            replies.add(api.rollbackConfig(
+                    RollbackConfigRequest.newBuilder().setVersion(1).build()));
+            assertThat(api.applyConfig(chat("SECRET2").build()).getChanged()).isFalse();
 
             ConfigHistoryReply history = api.configHistory(ConfigHistoryRequest.getDefaultInstance());
             assertThat(history.getVersionsList())
                     .extracting(ConfigVersionInfo::getComment)
-                    .containsExactly("rollback to version 1", "", "");
+                    .containsExactly("rollback to version 1", "", "", "");
             Object audit = SecurityGrpc.newBlockingStub(node.channel()).audit(AuditRequest.getDefaultInstance());
             assertThat(audit.toString()).contains("rollback-config");
             replies.addAll(
@@ -93,6 +98,8 @@ class MeshConfigApiTest {
             api.applyConfig(
                     ApplyConfigRequest.newBuilder().addUnset("receivers").build());
             assertThat(receivers(node)).containsExactly("own");
+            assertThatThrownBy(() -> api.rollbackConfig(RollbackConfigRequest.getDefaultInstance()))
+                    .hasMessageContaining("version 4 needs alerting.receivers.chat.url, which was erased");
         }
     }
 

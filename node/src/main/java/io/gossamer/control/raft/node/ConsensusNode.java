@@ -20,6 +20,7 @@ import io.gossamer.control.raft.voter.HandOver;
 import io.gossamer.control.raft.voter.MovedVoters;
 import io.gossamer.control.raft.voter.NewerEpoch;
 import io.gossamer.control.raft.voter.Orphan;
+import io.gossamer.control.raft.voter.RaftArchives;
 import io.gossamer.control.raft.voter.RaftHome;
 import io.gossamer.control.raft.voter.Resignation;
 import io.gossamer.control.raft.voter.StopCheck;
@@ -90,6 +91,7 @@ public final class ConsensusNode implements CommandLog {
     private final Proposals proposals;
     private final ConsensusService service;
     private final RaftHome home;
+    private final RaftArchives archives;
     private final VoterSeat seat;
     private final Founding founding;
     private final Autopilot autopilot;
@@ -124,6 +126,7 @@ public final class ConsensusNode implements CommandLog {
         this.applied = new AppliedState(setup.state(), tally);
         PeerCalls peers = new PeerCalls(setup.self(), setup.channels());
         this.home = new RaftHome(setup.self(), setup.dataDir());
+        this.archives = new RaftArchives(setup.dataDir(), setup.clock());
         this.seat = new VoterSeat(setup, limits, port, home, applied, tally, this::changed);
         this.follower = new ControlFollower(setup, peers, applied, tally, this::changed);
         this.feed = new ControlFeed(applied, seat::header, tally);
@@ -142,7 +145,7 @@ public final class ConsensusNode implements CommandLog {
         this.succession = new Succession(setup, seat, peers, tally);
 
         this.movedVoters = new MovedVoters(setup, seat, handOver);
-        this.meshChange = new MeshChange(seat, candidacy, follower);
+        this.meshChange = new MeshChange(seat, candidacy, follower, archives);
         this.resignation = new Resignation(setup, seat, peers, votes, this::view);
         this.views = new ConsensusView(setup, seat, follower, founding, applied, orphan::isVouchedFor);
         this.proposals = new Proposals(setup.self(), peers, seat::division, views::leader, work, tally);
@@ -234,6 +237,10 @@ public final class ConsensusNode implements CommandLog {
             succession.check();
             voters.tick();
             publish();
+            if (applied.pollSecretDropped()) {
+                archives.deleteAll();
+            }
+            archives.expire();
         } catch (IOException | RuntimeException | Error failure) {
             tally.count("ticks_failed");
             LOG.error("Consensus step failed; continuing", failure);
@@ -427,7 +434,7 @@ public final class ConsensusNode implements CommandLog {
         return stopCheck.risk(view());
     }
 
-    /** After {@link #prepareToLeave}: archives the Raft log, or the next start would go on with it. */
+    /** After {@link #prepareToLeave}: deletes the Raft logs, or the next start would go on with the group. */
     public CompletableFuture<Boolean> leaveGroup() {
         return control.ask(meshChange::leave);
     }

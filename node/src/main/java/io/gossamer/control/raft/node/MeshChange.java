@@ -5,6 +5,7 @@ import io.gossamer.control.raft.observer.ControlFollower;
 import io.gossamer.control.raft.ratis.RatisDivision;
 import io.gossamer.control.raft.ratis.RatisDivision.Peer;
 import io.gossamer.control.raft.voter.Candidacy;
+import io.gossamer.control.raft.voter.RaftArchives;
 import io.gossamer.control.raft.voter.VoterSeat;
 import io.gossamer.model.NodeId;
 import java.io.IOException;
@@ -20,11 +21,13 @@ final class MeshChange {
     private final VoterSeat seat;
     private final Candidacy candidacy;
     private final ControlFollower follower;
+    private final RaftArchives archives;
 
-    MeshChange(VoterSeat seat, Candidacy candidacy, ControlFollower follower) {
+    MeshChange(VoterSeat seat, Candidacy candidacy, ControlFollower follower, RaftArchives archives) {
         this.seat = seat;
         this.candidacy = candidacy;
         this.follower = follower;
+        this.archives = archives;
     }
 
     /** A mesh of one gives its group up for the mesh that it met; a group of several is not given up for gossip. */
@@ -57,6 +60,7 @@ final class MeshChange {
             seat.archive("left");
         }
         follower.forget();
+        archives.deleteAll();
         return true;
     }
 }

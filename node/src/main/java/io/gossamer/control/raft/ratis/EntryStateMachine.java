@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 import org.apache.ratis.io.CorruptedFileException;
 import org.apache.ratis.io.MD5Hash;
@@ -122,6 +123,24 @@ final class EntryStateMachine extends BaseStateMachine {
 
     private Path directory() {
         return storage.getSnapshotFile(0, 0).toPath().getParent();
+    }
+
+    /** Negative while there is no snapshot. */
+    long snapshotIndex() {
+        SnapshotInfo snapshot = latest;
+        return snapshot == null ? RaftLog.INVALID_LOG_INDEX : snapshot.getIndex();
+    }
+
+    void deleteSnapshotsBefore(long index) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory())) {
+            for (Path file : files) {
+                Matcher name = SimpleStateMachineStorage.SNAPSHOT_REGEX.matcher(
+                        file.getFileName().toString());
+                if (name.lookingAt() && Long.parseLong(name.group(2)) < index) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
     }
 
     private boolean hasSnapshot() throws IOException {

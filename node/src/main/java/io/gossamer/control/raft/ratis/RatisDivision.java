@@ -51,6 +51,7 @@ public final class RatisDivision implements AutoCloseable {
     private final EntryStateMachine machine;
     private final RatisSettings settings;
     private final RaftGroupId groupId;
+    private final LogPurger purger;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
 
@@ -82,6 +83,7 @@ public final class RatisDivision implements AutoCloseable {
         this.division = server.getDivision(groupId);
         this.machine = machine;
         this.settings = settings;
+        this.purger = new LogPurger(this, machine, settings.limits());
     }
 
     /**
@@ -348,13 +350,14 @@ public final class RatisDivision implements AutoCloseable {
         WholeLog.replay(division.getRaftLog(), machine.sink());
     }
 
-    /** Takes a snapshot early if large entries made the log long before their number did. */
-    public void boundLog() {
-        if (machine.bytesSinceSnapshot() > settings.limits().snapshotBytesMax()) {
-            call(() -> server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
-                            client, server.getId(), groupId, calls.incrementAndGet(), 30_000, 1)))
-                    .exceptionally(failure -> null); // asked again by the next call
-        }
+    /** See {@link LogPurger#check}. For one thread. */
+    public void boundLog(long secretsDroppedIndex) {
+        purger.check(secretsDroppedIndex);
+    }
+
+    CompletableFuture<Void> takeSnapshot() {
+        return call(() -> server.snapshotManagementAsync(SnapshotManagementRequest.newCreate(
+                client, server.getId(), groupId, calls.incrementAndGet(), 30_000, 1)));
     }
 
     /** Drops the connection to another voter and makes a new one; on a thread of its own, which is left interrupted. */

@@ -105,10 +105,10 @@ public record RatisSettings(
         // A stop is the same as a kill: one way to come back, tried every day.
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(properties, false);
         RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(properties, false);
-        // Otherwise a dead follower pins the log for ever.
-        RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, true);
+        // Ratis purges what every voter has. LogPurger purges the rest, which a dead follower would pin for ever.
+        RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(properties, false);
         RaftServerConfigKeys.Log.setPurgeGap(properties, 1);
-        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, limits.preservedEntries());
+        RaftServerConfigKeys.Log.setPurgePreservationLogNum(properties, 0);
     }
 
     private void transport(RaftProperties properties) {

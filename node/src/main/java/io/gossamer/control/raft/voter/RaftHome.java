@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What consensus keeps on this node's disk, and the only class that writes there besides Ratis.
+ * What consensus keeps on this node's disk, and the only class that creates files there besides Ratis.
  *
  * <pre>
  * raft/peer            incarnation (random: a wiped directory is another voter), highest epoch seen, in which mesh
@@ -33,14 +33,13 @@ import java.util.stream.Stream;
  * raft/term            the highest Raft term seen lately, written in place: a full disk takes that, too
  * raft/log/GROUP/      Ratis's own
  * raft.new/            what raft/ will be when it is put aside
- * raft-archive/        groups that this node gave up, renamed, never deleted; the newest few retired logs
- * raft-quarantine/     directories that could not be read
+ * raft-archive/        groups that this node gave up, until {@link RaftArchives} deletes them
+ * raft-quarantine/     directories that could not be read, likewise
  * </pre>
  *
  * Every write is synced, renamed into place and synced in its directory before the method returns.
  */
 public final class RaftHome {
-    private static final int RETIRED_MAX = 3;
     private static final String SUCCESSOR = "raft.new";
 
     private final NodeId self;
@@ -260,19 +259,9 @@ public final class RaftHome {
         setAside("raft-archive", why);
     }
 
-    /** This node was voted out, or never in: the group lives on without this log. Only the newest few are kept. */
+    /** This node was voted out, or never in: the group lives on without this log, which is deleted. */
     public void retire() throws IOException {
-        setAside("raft-archive", "retired");
-        Path archive = dataDir.resolve("raft-archive");
-        List<Path> retired;
-        try (Stream<Path> entries = Files.list(archive)) {
-            retired = entries.filter(path -> path.getFileName().toString().startsWith("retired-"))
-                    .sorted(java.util.Comparator.comparing(Path::toString))
-                    .toList();
-        }
-        for (Path old : retired.subList(0, Math.max(0, retired.size() - RETIRED_MAX))) {
-            deleteTree(old);
-        }
+        deleteTree(setAside("raft-archive", "retired"));
     }
 
     /** The log cannot be read: kept for a person, and this node returns as a new peer. @return where it is now */
@@ -302,6 +291,7 @@ public final class RaftHome {
         String next = randomIncarnation();
         dowry.put(successor, next);
         writeBytes(successor, "peer", bytes(peerText(next, after))); // last: whoever finds it finds all
+        Files.setLastModifiedTime(raft, Files.getLastModifiedTime(successor)); // an archive expires by this time
         move(raft, place);
         move(successor, raft);
         incarnation = next;
@@ -326,7 +316,7 @@ public final class RaftHome {
         }
     }
 
-    private static void deleteTree(Path root) throws IOException {
+    static void deleteTree(Path root) throws IOException {
         List<Path> paths;
         try (Stream<Path> walk = Files.walk(root)) {
             paths = walk.sorted(java.util.Comparator.reverseOrder()).toList();

@@ -276,7 +276,7 @@ public final class VoterSeat {
             stop();
             retryAtNanos = now + retryNanos;
         } else if (division.isPresent()) {
-            division.get().boundLog();
+            division.get().boundLog(applied.secretsDroppedIndex());
             noteTerm(division.get().term());
             wasVoter |= isVoter();
             division.ifPresent(running -> connections.check(running, now));

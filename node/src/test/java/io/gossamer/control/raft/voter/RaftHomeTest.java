@@ -5,12 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossamer.control.raft.GroupKey;
 import io.gossamer.control.raft.ratis.RatisDivision;
+import io.gossamer.core.environment.SystemClock;
 import io.gossamer.model.NodeId;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,23 +20,30 @@ final class RaftHomeTest {
     Path dir;
 
     @Test
-    void ofRetiredLogsTheNewestAreKept() throws Exception {
+    void aRetiredLogIsDeleted() throws Exception {
         RaftHome home = new RaftHome(new NodeId(1, 1), dir);
         home.open();
-        List<String> markers = new ArrayList<>();
-        for (int i = 0; i < 8; i++) {
-            Files.writeString(dir.resolve("raft").resolve("marker-" + i), "");
-            markers.add("marker-" + i);
-            home.retire();
-        }
-        List<String> kept = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(dir.resolve("raft-archive"))) {
-            files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.startsWith("marker-"))
-                    .sorted()
-                    .forEach(kept::add);
-        }
-        assertThat(kept).isEqualTo(markers.subList(5, 8));
+        Files.writeString(dir.resolve("raft/marker"), "");
+        home.retire();
+        assertThat(dir.resolve("raft/marker")).doesNotExist();
+        assertThat(dir.resolve("raft-archive")).isEmptyDirectory();
+    }
+
+    @Test
+    void archivesExpireAWeekAfterTheyWereSetAside() throws Exception {
+        RaftHome home = new RaftHome(new NodeId(1, 1), dir);
+        home.open();
+        FileTime longAgo = FileTime.from(Instant.now().minus(RaftArchives.KEPT).minusSeconds(60));
+        Files.setLastModifiedTime(dir.resolve("raft"), longAgo);
+        home.archive("epoch-1");
+        Path unreadable = Files.setLastModifiedTime(home.quarantine(), longAgo);
+        Path reset = Files.setLastModifiedTime(Files.createDirectories(dir.resolve("identity.old-1/raft")), longAgo);
+
+        new RaftArchives(dir, new SystemClock()).expire();
+
+        assertThat(dir.resolve("raft-archive/epoch-1-00001")).isNotEmptyDirectory();
+        assertThat(unreadable).doesNotExist();
+        assertThat(reset).doesNotExist();
     }
 
     @Test
