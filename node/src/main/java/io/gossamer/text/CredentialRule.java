@@ -99,6 +99,17 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
                     CredentialRule::afterSecretColumn,
                     "(?is)\\s*+\\((?:" + SQL_PLACEHOLDERS + "[^\\[\\]()]{0,256}+]\\s\\[parameters: \\[?+[({]|(?!"
                             + SQL_PLACEHOLDERS + "))" + SQL_ROWS),
+            of(
+                    "select|(select",
+                    " \n",
+                    CredentialRule::afterSecretColumn,
+                    "(?i)(?:(?!select)[^';]){0,512}+(" + SQL_STRING + "(?:[^';]{0,256}+" + SQL_STRING + ")*+)"),
+            // The values that PostgreSQL logs for a prepared statement, without their columns' names.
+            of(
+                    "parameters:|portal parameter",
+                    " ",
+                    AFTER_WORD,
+                    " \\$\\d++ = ((?:" + SQL_STRING + "|NULL)(?:, \\$\\d++ = (?:" + SQL_STRING + "|NULL))*+)"),
             // Laravel quotes no value, so only the end of its message shows where the row ends.
             of(
                     "values ",
@@ -155,6 +166,12 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
                     "/",
                     CredentialRule::beforeUserInfo,
                     "/([^/\\s:@]{0,256}+:[^/\\s?#\"]{1,1024}|(?<=https://)[\\w-]{20,256}+)@"),
+            // A password with a character that should have been escaped, as opposed to a port or a drive before a path.
+            of(
+                    ":/",
+                    "/",
+                    CredentialRule::beforeColon,
+                    "/((?![a-zA-Z]:/)[\\w.%+-]{0,256}+:(?!\\d{1,5}+[/?#,;])[^/?#\\s@\"]{0,256}+[/?#][^\\s@\"]{0,256}+)@(?!sha256:)"),
             // Links that sign in, or reset a password.
             of(URL_SECRETS, "=", CredentialRule::afterParameter, "=([^\\s&;\"'#\\\\]++)"),
             of("code", "=", CredentialRule::afterParameter, "=([\\w.~%/+-]{16,}+)"),
@@ -232,6 +249,22 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
         return NOWHERE;
     }
 
+    /** Most URLs have no colon before their path, or a port. */
+    private static int beforeColon(String text, int unusedStart, int end) {
+        int at = end + 1;
+        while (at < text.length() && text.charAt(at) > ' ' && text.charAt(at) != '/' && text.charAt(at) != ':') {
+            at++;
+        }
+        if (!text.startsWith(":", at)) {
+            return NOWHERE;
+        }
+        int digits = ++at;
+        while (at < text.length() && Character.isDigit(text.charAt(at))) {
+            at++;
+        }
+        return at > digits && at - digits <= 5 && (at == text.length() || text.charAt(at) == '/') ? NOWHERE : end;
+    }
+
     /** A query that is a field of its own has nothing before its first parameter. */
     private static int afterParameter(String text, int start, int end) {
         if (start == 0) {
@@ -245,7 +278,7 @@ record CredentialRule(List<String> words, String followers, Anchor anchor, Patte
         return NOWHERE;
     }
 
-    /** After {@code (name, password) VALUES}. */
+    /** After {@code (name, password) VALUES} or {@code SELECT}. */
     private static int afterSecretColumn(String text, int start, int end) {
         int close = start - 1;
         while (close > 0 && Character.isWhitespace(text.charAt(close))) {

@@ -75,10 +75,38 @@ class CredentialMaskerTest {
             INSERT INTO "user"("password") VALUES ($1) -- PARAMETERS: [§] failed   | "a]b"
             update "users" set "password" = §, "name" = Bob                        | $2y$12$abc
             update "users" set "password" = E'§' where id = 1                      | a b''c
+            INSERT INTO users (name, password) SELECT id, § FROM dual; -- don't    | 'bob', 7, 'a''b'
+            INSERT INTO users (name, password) (SELECT name, § FROM old)           | 'hunter2'
+            DETAIL:  parameters: $1 = §                                            | 'bob', $2 = NULL, $3 = 'a'', b'
+            {"detail":"Parameters: $1 = §","pid":7}                                | 'hunter2'
+            CONTEXT:  unnamed portal parameter $2 = §                              | 'hunter2'
             INSERT INTO users (password_hash, name) VALUES (§                      | 'cut sho
             [SQL: INSERT INTO users (name, token) VALUES (?, ?)] [parameters: (§)] | 'bob', 'abc'
             """)
     void masksARowThatHasASecretColumn(String statement, String values) {
         assertThat(CredentialMasker.mask(statement.replace("§", values))).isEqualTo(statement.replace("§", "REDACTED"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"app:a/b+c==", "app:/abc", ":12ab/cd", "app:what?now", "app:1234567/x", "app:a#b"})
+    void masksAPasswordThatAUrlDoesNotEscape(String userInfo) {
+        assertThat(CredentialMasker.mask("cannot reach postgres://" + userInfo + "@db:5432/shop as bob@example.org"))
+                .isEqualTo("cannot reach postgres://REDACTED@db:5432/shop as bob@example.org");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "http://npm:4873/@scope/name",
+                "https://example.org/users/a:b/c@d",
+                "mongodb://a:27017,b:27017/shop?appName=x@y",
+                "http://[::1]:80/a@b",
+                "file://C:/Users/a@b",
+                "docker-pullable://nginx:stable/x@sha256:abc",
+                "INSERT INTO users (name, password) SELECT name, password FROM old",
+                "INSERT INTO users (name, town) SELECT name, 'Cork' FROM old"
+            })
+    void leavesPortsPathsAndColumnsAlone(String text) {
+        assertThat(CredentialMasker.mask(text)).isEqualTo(text);
     }
 }
