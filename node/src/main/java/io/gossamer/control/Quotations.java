@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -50,6 +51,15 @@ public final class Quotations {
                 : QuotedTexts.in(event.getText()).stream()
                         .filter(Quotations::mayBeLine)
                         .collect(Collectors.toSet());
+    }
+
+    /** Changes what may come from a log in the sentences of an alert or incident. A label's value, as in {@code job="api"}, stays. */
+    public static UnaryOperator<String> rewriter(Message alert, UnaryOperator<String> change) {
+        Set<String> lines = in(alert);
+        return text -> lines.contains(text)
+                ? change.apply(text)
+                : QuotedTexts.replace(
+                        text, quoted -> text.contains("=\"" + quoted + "\"") ? quoted : change.apply(quoted));
     }
 
     private static boolean isOfAlert(Event event) {

@@ -7,9 +7,25 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Masks the e-mail addresses and SQL values that error messages repeat, in text that leaves the mesh. A quotation may be cut off anywhere. */
+/** Masks the personal data that error messages repeat, in text that leaves the mesh. A quotation may be cut off anywhere. */
 @NullMarked
 public final class PersonalData {
+    /** An IPv4 or IPv6 address outside the private ranges. */
+    public static final Pattern PUBLIC_ADDRESS = Pattern.compile(
+            "(?<![\\w.])(?:(?!0\\.|127\\.|10\\.|192\\.168\\.|172\\.(?:1[6-9]|2\\d|3[01])\\.)\\d{1,3}(?:\\.\\d{1,3}){3}\\b|(?<![:/])[23]\\p{XDigit}{3}(?::\\p{XDigit}{0,4}){2,7})");
+
+    /** In each, the first group is masked. */
+    private static final List<Pattern> NUMBERS = Stream.of(
+                    // Cards and bank accounts, in one piece or in groups.
+                    "(?<![\\p{Alnum}])((?:[A-Z]{2}\\d\\d[A-Z]{0,4})?\\d{12,}+)(?!\\p{Alnum})",
+                    "(?<![\\w.:-])((?:\\d{4}|[A-Z]{2}\\d\\d(?: [A-Z]{4})?)([ -])\\d{4,6}+(?:\\2\\d{4,5}+(?:\\2\\d{1,4}+){0,4}+(?![\\w:-])|(?= ?…)))",
+                    // Telephones.
+                    "(?<![\\w+])(\\+[1-9](?:[ ().-]{0,2}+\\d){7,14}+)",
+                    "(?<![\\w.-])((?:\\(\\d{3}\\) ?|\\d{3}[.-])\\d{3}[.-]\\d{4})(?![\\w-])",
+                    "(?i)(?:phone|\\btel|mobile|msisdn)(?:[ _]?number)?+\\W{1,6}?(\\d(?:[ ()./-]{0,2}+\\d){6,14}+)")
+            .map(Pattern::compile)
+            .toList();
+
     /** A statement often fails because an apostrophe within a word was not escaped. */
     private static final String STRING = "'((?:[^'\"\\\\]++|\\\\.|''|'(?=[\\p{L}\\p{N}]))++)(?:'|(?=\"|$))";
 
@@ -39,6 +55,16 @@ public final class PersonalData {
 
     private PersonalData() {}
 
+    /** Masks long numbers, telephone numbers and public addresses. Only for a program's words, since ours name targets and sizes so. */
+    public static String maskQuotation(String quotation) {
+        String masked = PUBLIC_ADDRESS.matcher(quotation).replaceAll(CredentialMasker.MASK);
+        for (Pattern number : NUMBERS) {
+            masked = maskGroup(number, masked);
+        }
+        return masked;
+    }
+
+    /** Masks e-mail addresses and SQL values. */
     public static String mask(String text) {
         String masked = STATEMENT
                 .matcher(text)

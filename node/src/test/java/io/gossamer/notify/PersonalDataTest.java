@@ -27,4 +27,18 @@ class PersonalDataTest {
     void valuesAreMaskedAndNamesAreNot(String marked) {
         assertThat(PersonalData.mask(marked.replaceAll("[«»]", ""))).isEqualTo(marked.replaceAll("«.*?»", "REDACTED"));
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "card «4111111111111111» declined; card=«4111-1111-1111-1111», «3782 822463 10005» and «4111 1111» …",
+                "no account «DE89370400440532013000» or «GB29 NWBK 6016 1331 9268 19»",
+                "SMS to «+44 20 7946 0958» failed, then «(202) 555-0143» and phone=«02079460958»",
+                "client: «203.0.113.7», upstream: 10.0.0.7:8080, peer [«2001:db8::1»]:443",
+                "2026-01-05 14:02:11 +0000 pid 31337: 1073741824 bytes exhausted on ports 8080 8081 after 30000 ms"
+            })
+    void aQuotationLosesItsLongNumbersAndPublicAddresses(String marked) {
+        assertThat(PersonalData.maskQuotation(marked.replaceAll("[«»]", "")))
+                .isEqualTo(marked.replaceAll("«.*?»", "REDACTED"));
+    }
 }

@@ -3,6 +3,7 @@ package io.gossamer.alerting.dispatch;
 import io.gossamer.alerting.paging.Announcements;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.control.AlertTexts;
+import io.gossamer.control.Quotations;
 import io.gossamer.detect.Lapses;
 import io.gossamer.notify.PersonalData;
 import io.gossamer.proto.AlertNotification;
@@ -14,7 +15,9 @@ import io.gossamer.proto.StateMoment;
 import io.gossamer.text.Escape;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullUnmarked;
 
 /** An alert as a receiver is told of it. */
@@ -87,10 +90,26 @@ final class Notifications {
             notification.addEvidence((evidence.getClears() ? "against: " : "") + evidence.getStatement());
         }
 
-        // The author of a rule has chosen its words, which may name whom to contact.
-        return alert.getDetails().getAnnotationsCount() > 0 && !alert.hasCause()
-                ? notification.build()
-                : AlertTexts.rewrite(notification.build(), PersonalData::mask);
+        return AlertTexts.rewrite(notification.build(), masker(alert));
+    }
+
+    /** The author of a rule has chosen its annotations, which may name whom to contact. A sentence keeps the one that it begins with. */
+    private static UnaryOperator<String> masker(AlertRecord alert) {
+        List<String> authored = alert.getDetails().getAnnotationsMap().entrySet().stream()
+                .flatMap(each -> Stream.concat(
+                        each.getValue().lines(),
+                        Stream.of(each.getKey() + ": " + each.getValue().replace('\n', ' '))))
+                .map(line -> Escape.line(line.strip()).replaceFirst("\\.$", ""))
+                .toList();
+        UnaryOperator<String> quotations = Quotations.rewriter(alert, PersonalData::maskQuotation);
+        return text -> {
+            int kept = authored.stream()
+                    .filter(text::startsWith)
+                    .mapToInt(String::length)
+                    .max()
+                    .orElse(0);
+            return text.substring(0, kept) + PersonalData.mask(quotations.apply(text.substring(kept)));
+        };
     }
 
     /** An alert about a host, a program or a link that leads an incident also says which services suffer, and what users lose. */

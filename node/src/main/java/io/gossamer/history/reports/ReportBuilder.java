@@ -2,6 +2,7 @@ package io.gossamer.history.reports;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.control.AlertTexts;
+import io.gossamer.control.Quotations;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.reports.render.Figures;
 import io.gossamer.history.series.Aggregation;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -199,7 +201,8 @@ public final class ReportBuilder {
                 Comparator.comparingLong((PastIncident incident) -> Figures.seconds(incident, report.getEnd())));
         forEachIncident(range, incident -> {
             report.setIncidentCount(report.getIncidentCount() + 1);
-            longest.add(AlertTexts.rewrite(incident, PersonalData::mask));
+            UnaryOperator<String> quotations = Quotations.rewriter(incident, PersonalData::maskQuotation);
+            longest.add(AlertTexts.rewrite(incident, text -> PersonalData.mask(quotations.apply(text))));
             if (longest.size() > INCIDENTS_MAX) {
                 longest.remove();
             }

@@ -115,4 +115,34 @@ class NotificationsTest {
                 .contains("Duplicate entry", "ops@example.org")
                 .doesNotContain("ann@");
     }
+
+    @Test
+    void numbersAndAddressesAreMaskedInAProgramsWordsAndNotInOurs() {
+        AlertRecord.Builder alert = AlertRecord.newBuilder()
+                .setSummary(
+                        "up{instance=\"203.0.113.9:80\"} on 203.0.113.9; last line: \"card 4111111111111111 declined\"");
+        alert.addEvidenceBuilder().setStatement("request from 198.51.100.7");
+
+        AlertNotification page = Notifications.of(alert.build(), NotificationRecord.getDefaultInstance(), "c", "n1");
+
+        assertThat(page.getSummary())
+                .isEqualTo("up{instance=\"203.0.113.9:80\"} on 203.0.113.9; last line: \"card REDACTED declined\"");
+        assertThat(page.getEvidenceList()).containsExactly("request from REDACTED");
+    }
+
+    @Test
+    void ofARuleWithAnnotationsOnlyTheAuthorsWordsAreExempt() {
+        AlertRecord.Builder alert = AlertRecord.newBuilder().setSummary("Ask ops@example.org.");
+        alert.getDetailsBuilder()
+                .putAnnotations("summary", "Ask ops@example.org.")
+                .putAnnotations("owner", "dba@example.org");
+        alert.addEvidenceBuilder().setStatement("owner: dba@example.org");
+        alert.addEvidenceBuilder().setStatement("shop logs \"no card 4111111111111111 for ann@example.org\"");
+
+        AlertNotification page = Notifications.of(alert.build(), NotificationRecord.getDefaultInstance(), "c", "n1");
+
+        assertThat(page.getSummary()).isEqualTo("Ask ops@example.org.");
+        assertThat(page.getEvidenceList())
+                .containsExactly("owner: dba@example.org", "shop logs \"no card REDACTED for REDACTED\"");
+    }
 }

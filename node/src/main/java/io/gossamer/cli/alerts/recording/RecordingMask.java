@@ -40,8 +40,6 @@ final class RecordingMask {
 
     private static final Pattern TOKEN = Pattern.compile(
             "(?<![\\w-])(?<!\\b\\d{1,4}\\.)(?=[a-zA-Z_-]*+\\d)(\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|\\p{Alnum}{20,}+|\\d{12,}+)");
-    private static final Pattern ADDRESS = Pattern.compile(
-            "(?<![\\w.])(?:(?!0\\.|127\\.|10\\.|192\\.168\\.|172\\.(?:1[6-9]|2\\d|3[01])\\.)\\d{1,3}(?:\\.\\d{1,3}){3}\\b|(?<![:/])[23]\\p{XDigit}{3}(?::\\p{XDigit}{0,4}){2,7})");
     /** Rails logs every request's. */
     private static final Pattern PARAMETERS = Pattern.compile("(?<=Parameters: ).*+");
 
@@ -113,7 +111,7 @@ final class RecordingMask {
         text = PARAMETERS.matcher(QUERY.matcher(text).replaceAll("…")).replaceAll("…");
         text = ARGUMENTS.matcher(text).replaceAll("$1…");
         text = TOKEN.matcher(text).replaceAll(found -> token(found.group()));
-        text = ADDRESS.matcher(text).replaceAll(found -> address(found.group()));
+        text = PersonalData.PUBLIC_ADDRESS.matcher(text).replaceAll(found -> address(found.group()));
         texts.putIfAbsent(text.replaceAll("\\d+", "0"), text);
         return text;
     }
