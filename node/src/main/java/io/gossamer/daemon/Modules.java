@@ -72,6 +72,7 @@ import io.gossamer.services.ServiceAlertsModule;
 import io.gossamer.services.requests.AccessLogs;
 import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.telemetry.TelemetryModule;
+import io.gossamer.telemetry.clean.SecretDigest;
 import io.gossamer.telemetry.config.TracingConfig;
 import io.gossamer.time.Clock;
 import io.gossamer.tracing.api.TraceQueryModule;
@@ -155,7 +156,7 @@ final class Modules implements AutoCloseable {
                         .limits()
                         .keptRetention());
         TelemetryModule telemetry = add(new TelemetryModule(
-                context, membership, mirror, registry.metrics().meters()));
+                context, membership, mirror, registry.metrics().meters(), new SecretDigest(security::labelKey)));
         AccessLogs.Topics logged = AccessLogs.follow(telemetry, clock);
         Topic<List<LoggedRequest>> loggedRequests = logged.current();
         Topic<CallWindow> callWindows = new Topic<>("call windows");
@@ -168,6 +169,7 @@ final class Modules implements AutoCloseable {
                 telemetry::requireSender,
                 telemetry::isEnabled,
                 telemetry::store));
+        metrics.maskLabelsWith(telemetry::labelMasker);
         telemetry.keepMetricsIn(metrics.otlp());
         ChangesModule changes = add(new ChangesModule(context, store, membership, telemetry::requireSender, mirror));
         HostsModule hosts =

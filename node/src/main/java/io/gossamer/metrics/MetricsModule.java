@@ -1,5 +1,6 @@
 package io.gossamer.metrics;
 
+import io.gossamer.telemetry.clean.LabelMasker;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.ControlView;
@@ -181,6 +182,11 @@ public final class MetricsModule implements NodeModule, ScrapeRegistry {
         scraper.addJob(new BuiltInJob(job.name(), job.settings(), job.targets()));
     }
 
+    /** Must be called before {@link #start}. */
+    public void maskLabelsWith(Supplier<LabelMasker> masker) {
+        series.maskWith(masker);
+    }
+
     /** Where application metrics go. */
     public OtlpStore otlp() {
         return otlp;
@@ -215,7 +221,7 @@ public final class MetricsModule implements NodeModule, ScrapeRegistry {
                 .watch(
                         "one OTLP point per series and time",
                         "points are missing in PromQL",
-                        "check whether an attribute that tells them apart is redacted, such as one that ends in `token`",
+                        "give them an attribute that tells them apart",
                         otlp::collisions);
         registry.addProblems(self::problems);
         registry.addProblems(() -> migrationProblem.stream().toList());

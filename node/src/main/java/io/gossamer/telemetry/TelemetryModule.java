@@ -1,5 +1,8 @@
 package io.gossamer.telemetry;
 
+import io.gossamer.telemetry.clean.SecretDigest;
+import io.gossamer.telemetry.clean.LabelMasker;
+import io.gossamer.telemetry.clean.RedactionRules;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -123,6 +126,8 @@ public final class TelemetryModule implements NodeModule {
     private final MergedCopy keptCopy;
     private final MirrorModule mirror;
     private final Forwarder forwarder;
+    private final SecretDigest digest;
+    private volatile LabelMasker labelMasker;
     private final CompletableFuture<IngestPipeline> registeredPipeline = new CompletableFuture<>();
     private final CompletableFuture<MetricStore> metrics = new CompletableFuture<>();
     private volatile Optional<String> damage = Optional.empty();
@@ -131,8 +136,10 @@ public final class TelemetryModule implements NodeModule {
     private volatile @Nullable TraceStore announced;
 
     public TelemetryModule(
-            NodeContext context, MembershipModule membership, MirrorModule mirror, MeterRegistry meters) {
+            NodeContext context, MembershipModule membership, MirrorModule mirror, MeterRegistry meters, SecretDigest digest) {
         this.meters = meters;
+        this.digest = digest;
+        labelMasker = new LabelMasker(context.config().section(TracingConfig.SECTION).redaction(), digest);
         this.context = context;
         Supplier<TracingConfig> config = () -> context.config().section(TracingConfig.SECTION);
         KeepDecisions decisions = new KeepDecisions();
@@ -213,6 +220,15 @@ public final class TelemetryModule implements NodeModule {
     /** The same from the copy of another node's series. */
     public MetricSource metrics(SeriesStore copy, long sinceNanos) {
         return metrics.join().reader(copy, sinceNanos);
+    }
+
+    /** Masks the labels of metrics that do not arrive as OTLP. It is replaced when the rules change. */
+    public LabelMasker labelMasker() {
+        RedactionRules rules = gate.config().get().redaction();
+        if (!labelMasker.rules().equals(rules)) {
+            labelMasker = new LabelMasker(rules, digest);
+        }
+        return labelMasker;
     }
 
     /** Wraps the servers' policy, so that telemetry which it refuses shows in the ingest status. */
@@ -322,7 +338,8 @@ public final class TelemetryModule implements NodeModule {
                 context.clock(),
                 spans::publish,
                 sentLogs::publish,
-                metrics.join());
+                metrics.join(),
+                digest);
         registeredPipeline.complete(pipeline);
         httpReceiver().register(registry.http());
         new GrpcReceiver(gate, pipeline, context.scheduler().apiLoop()).register(registry.rpcs());

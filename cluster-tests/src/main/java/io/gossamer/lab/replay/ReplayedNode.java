@@ -32,6 +32,7 @@ import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.telemetry.clean.Cleaner;
+import io.gossamer.telemetry.clean.SecretDigest;
 import io.gossamer.telemetry.config.TracingConfig;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.Edge;
@@ -192,7 +193,10 @@ final class ReplayedNode implements AutoCloseable {
             case METRICS -> {
                 List<MetricSample> samples = MetricSample.of(
                         ExportMetricsServiceRequest.parseFrom(frame.body()).getResourceMetricsList());
-                metrics.append(cleaner.metrics(samples, now, UNCOUNTED), Integer.MAX_VALUE, (sample, outcome) -> {});
+                metrics.append(
+                        cleaner.metrics(samples, new SecretDigest(() -> new byte[32]), now, UNCOUNTED),
+                        Integer.MAX_VALUE,
+                        (sample, outcome) -> {});
             }
             case EVIDENCE -> observe(EvidenceFrame.parseFrom(frame.body()));
             case WEBHOOK -> throw new IllegalArgumentException("a webhook is sent by a node, not to one");

@@ -1,6 +1,9 @@
 package io.gossamer.control.security;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gossamer.core.environment.StartupException;
+import io.gossamer.core.identity.NodeKeys;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.rpc.CallFailure;
@@ -11,6 +14,9 @@ import java.util.Optional;
 
 /** The keys and trust of this node, loaded before any port opens and installed in gossip and the peer channels. */
 public final class NodeSecurity {
+    private static final String LABEL_KEY = "redacted labels";
+
+    private final NodeKeys keys;
     final DowngradeGuard guard;
     final SecurityStore store;
     final Keyring keyring;
@@ -23,6 +29,7 @@ public final class NodeSecurity {
 
     public NodeSecurity(NodeContext context, MembershipModule membership) throws StartupException {
         String secret = context.config().network().secret();
+        keys = context.environment().keys();
         guard = new DowngradeGuard(context.dataDirectory());
         try {
             guard.checkStart(context.config());
@@ -59,6 +66,11 @@ public final class NodeSecurity {
     /** One key for each accepted secret, the active one first. */
     List<byte[]> sharedKeys(String purpose) {
         return certificates.map(own -> own.sharedKeys(purpose)).orElse(List.of());
+    }
+
+    /** The key of the digests of redacted labels. It is the same on every node, unless the mesh has no secret. */
+    public byte[] labelKey() {
+        return sharedKeys(LABEL_KEY).stream().findFirst().orElseGet(() -> keys.sign(LABEL_KEY.getBytes(UTF_8)));
     }
 
     String fingerprint() {

@@ -12,8 +12,10 @@ import io.gossamer.promql.model.Samples;
 import io.gossamer.proto.RemoteWriteMetadata;
 import io.gossamer.proto.RemoteWriteSeries;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.telemetry.clean.LabelMasker;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** Reads a request of Prometheus' remote write 1.0, one series at a time. Exemplars are skipped. */
 final class RemoteWriteDecoder {
@@ -31,10 +33,11 @@ final class RemoteWriteDecoder {
 
     /** Throws {@link IOException} for a malformed request. */
     static void read(byte[] compressed, SampleSink sink) throws IOException, StorageException {
+        Optional<LabelMasker> masker = sink.masker();
         CodedInputStream in = CodedInputStream.newInstance(decompress(compressed));
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
             if (tag == SERIES_TAG) {
-                add(RemoteWriteSeries.parseFrom(part(in)), sink);
+                add(RemoteWriteSeries.parseFrom(part(in)), masker, sink);
             } else if (tag == METADATA_TAG) {
                 RemoteWriteMetadata metadata = RemoteWriteMetadata.parseFrom(part(in));
                 int type = metadata.getType();
@@ -71,7 +74,8 @@ final class RemoteWriteDecoder {
         return in.readRawBytes(length);
     }
 
-    private static void add(RemoteWriteSeries series, SampleSink sink) throws IOException, StorageException {
+    private static void add(RemoteWriteSeries series, Optional<LabelMasker> masker, SampleSink sink)
+            throws IOException, StorageException {
         String[] pairs = new String[2 * series.getLabelsCount()];
         int withValue = 0;
         for (int i = 0; i < series.getLabelsCount(); i++) {
@@ -83,6 +87,9 @@ final class RemoteWriteDecoder {
         if (labels.size() != withValue) {
             // The store refuses and reports a series with an unnamed label, and the rest of the request is kept.
             labels = labels.with("", "a label is repeated");
+        } else if (masker.isPresent()) {
+            String[] masked = masker.get().mask(pairs);
+            labels = masked.length == pairs.length ? labels : Labels.of(masked);
         }
         for (RemoteWriteSeries.Sample sample : series.getSamplesList()) {
             sink.add(labels, sample.getTimestamp(), sample.getValue());

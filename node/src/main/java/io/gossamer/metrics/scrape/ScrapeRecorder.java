@@ -5,6 +5,7 @@ import io.gossamer.promql.model.Formats;
 import io.gossamer.promql.model.Labels;
 import io.gossamer.promql.model.Samples;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.telemetry.clean.LabelMasker;
 import java.io.IOException;
 import java.io.Reader;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -93,6 +95,7 @@ final class ScrapeRecorder {
     private ScrapeTarget target;
     private Map<String, Labels> known = Map.of();
     private Set<Labels> live = Set.of();
+    private Optional<LabelMasker> masker = Optional.empty();
 
     ScrapeRecorder(ScrapeTarget target) {
         this.target = target;
@@ -109,6 +112,11 @@ final class ScrapeRecorder {
     /** Throws {@link IOException}, and stores nothing, if the response is malformed or too long. */
     void record(Reader body, boolean openMetrics, long millis, double seconds, SampleSink sink)
             throws IOException, StorageException {
+        Optional<LabelMasker> current = sink.masker();
+        if (!current.equals(masker)) {
+            masker = current;
+            known = Map.of();
+        }
         Page page = new Page();
         int limit = target.job().sampleLimit();
         TextLines lines = new TextLines(body);
@@ -222,7 +230,10 @@ final class ScrapeRecorder {
         if (!RelabelRule.applyAll(target.job().metricRules(), labels)) {
             return Labels.EMPTY;
         }
-        return Labels.wrap(
-                Stream.of(Labels.of(labels).toArray()).map(String::intern).toArray(String[]::new));
+        String[] plain = Labels.of(labels).toArray();
+        String[] masked = masker.map(each -> each.mask(plain)).orElse(plain);
+        String[] sorted =
+                masked.length == plain.length ? plain : Labels.of(masked).toArray();
+        return Labels.wrap(Stream.of(sorted).map(String::intern).toArray(String[]::new));
     }
 }

@@ -6,9 +6,11 @@ import io.gossamer.promql.model.Labels;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.Rejection;
 import io.gossamer.storage.internal.series.SampleBatch;
+import io.gossamer.telemetry.clean.LabelMasker;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -53,6 +55,11 @@ public final class Appender implements SampleSink {
     @Override
     public void describe(String metric, String type, String unit, String help) throws StorageException {
         series.describe(metric, type, unit, help);
+    }
+
+    @Override
+    public Optional<LabelMasker> masker() {
+        return series.masker();
     }
 
     private String[] pairs(Labels labels) {

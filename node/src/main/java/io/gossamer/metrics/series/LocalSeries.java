@@ -13,6 +13,7 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.internal.series.Rejection;
 import io.gossamer.storage.internal.series.SampleBatch;
 import io.gossamer.storage.internal.series.SeriesStore;
+import io.gossamer.telemetry.clean.LabelMasker;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -69,6 +70,7 @@ public final class LocalSeries implements SeriesSource, AutoCloseable {
     private volatile @Nullable SeriesStore store;
     private volatile @Nullable String failure;
     private volatile SeriesStore.Usage lastUsage = new SeriesStore.Usage(0, Map.of(), 0, OptionalLong.empty());
+    private volatile Optional<Supplier<LabelMasker>> masker = Optional.empty();
     private volatile String loss = "";
     private long lossNanos;
     private long nextAttemptNanos;
@@ -91,6 +93,14 @@ public final class LocalSeries implements SeriesSource, AutoCloseable {
 
     public SeriesConfig config() {
         return config.get();
+    }
+
+    public void maskWith(Supplier<LabelMasker> current) {
+        masker = Optional.of(current);
+    }
+
+    Optional<LabelMasker> masker() {
+        return masker.map(Supplier::get);
     }
 
     /** Runs an action once there is a store on disk, which may be now. */

@@ -3,6 +3,8 @@ package io.gossamer.metrics.series;
 import io.gossamer.promql.model.Histogram;
 import io.gossamer.promql.model.Labels;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.telemetry.clean.LabelMasker;
+import java.util.Optional;
 
 /** Takes samples and descriptions of metrics. */
 public interface SampleSink {
@@ -13,4 +15,9 @@ public interface SampleSink {
 
     /** The type is one of Prometheus' words, such as "counter". */
     void describe(String metric, String type, String unit, String help) throws StorageException;
+
+    /** What the labels of another program's series must pass before they are added. */
+    default Optional<LabelMasker> masker() {
+        return Optional.empty();
+    }
 }

@@ -120,7 +120,8 @@ public final class Cleaner {
         return cleaned;
     }
 
-    public List<MetricSample> metrics(List<MetricSample> samples, long nowNanos, Listener listener) {
+    public List<MetricSample> metrics(
+            List<MetricSample> samples, SecretDigest digest, long nowNanos, Listener listener) {
         Validator validator = new Validator(nowNanos);
         Batch batch = new Batch(listener, UnaryOperator.identity());
         List<MetricSample> cleaned = new ArrayList<>(samples.size());
@@ -132,7 +133,8 @@ public final class Cleaner {
                             .sum();
             if (batch.fits(seriesBytes, SERIES_BYTES_MAX)
                     && batch.fits(sample.point().getSerializedSize(), 8 * SERIES_BYTES_MAX)) {
-                cleaned.add(scrubber.scrub(validator.repair(withGapMarked(sample, batch), batch), origin, batch));
+                cleaned.add(
+                        scrubber.scrub(validator.repair(withGapMarked(sample, batch), batch), origin, digest, batch));
             }
         }
         return cleaned;

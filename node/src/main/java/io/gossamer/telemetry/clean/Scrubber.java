@@ -21,6 +21,9 @@ import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -158,7 +161,7 @@ final class Scrubber implements SpanProcessor {
         return finish((log.hasBody() ? result.setBody(body) : result).build(), report);
     }
 
-    MetricSample scrub(MetricSample sample, Origin origin, Report report) {
+    MetricSample scrub(MetricSample sample, Origin origin, SecretDigest digest, Report report) {
         Metric metric = sample.metric();
         Metric described = metric.toBuilder()
                 .setName(text(metric.getName(), NAME_CHARS_MAX))
@@ -181,8 +184,28 @@ final class Scrubber implements SpanProcessor {
         }
         return finish(
                 new MetricSample(origin, described, point.build())
-                        .withAttributes(marked(attributes(sample.attributes()))),
+                        .withAttributes(marked(distinct(sample.attributes(), digest))),
                 report);
+    }
+
+    /** Points that differ only in a redacted attribute would otherwise be one series, which keeps only the first. */
+    private List<KeyValue> distinct(List<KeyValue> originals, SecretDigest digest) {
+        boolean redactedElsewhere = redacted;
+        redacted = false;
+        List<KeyValue> scrubbed = attributes(originals);
+        if (!redacted) {
+            redacted = redactedElsewhere;
+            return scrubbed;
+        }
+        SortedMap<String, String> changed = new TreeMap<>();
+        Set<KeyValue> kept = Set.copyOf(scrubbed);
+        originals.stream()
+                .filter(original -> !kept.contains(original))
+                .forEach(original -> changed.put(original.getKey(), Attributes.text(original.getValue())));
+        return changed.isEmpty()
+                ? scrubbed
+                : Stream.concat(scrubbed.stream(), Stream.of(Attributes.of(SecretDigest.ATTRIBUTE, digest.of(changed))))
+                        .toList();
     }
 
     /** Also forgets the node that a sender claims, and supplies OpenTelemetry's default for a missing service name. */

@@ -17,6 +17,7 @@ import io.gossamer.storage.trace.internal.SpanBatch;
 import io.gossamer.telemetry.attributes.LogAttributes;
 import io.gossamer.telemetry.clean.Cleaner;
 import io.gossamer.telemetry.clean.RedactionRules;
+import io.gossamer.telemetry.clean.SecretDigest;
 import io.gossamer.telemetry.codec.DecodeBudget;
 import io.gossamer.telemetry.codec.OtlpJson;
 import io.gossamer.telemetry.codec.OtlpProto;
@@ -67,6 +68,7 @@ public final class IngestPipeline {
     private final Consumer<SpanBatch> onStored;
     private final Consumer<List<LogEntry>> onLogs;
     private final MetricStore metrics;
+    private final SecretDigest digest;
     private @Nullable RedactionRules rules;
     private @Nullable Cleaner cleaner;
     private @Nullable OriginEnricher enricher;
@@ -82,7 +84,9 @@ public final class IngestPipeline {
             Clock clock,
             Consumer<SpanBatch> onStored,
             Consumer<List<LogEntry>> onLogs,
-            MetricStore metrics) {
+            MetricStore metrics,
+            SecretDigest digest) {
+        this.digest = digest;
         this.onLogs = onLogs;
         this.metrics = metrics;
         this.onStored = onStored;
@@ -242,7 +246,7 @@ public final class IngestPipeline {
         }
         List<MetricSample> samples = checkCount(MetricSample.of(resources));
         BatchOutcome outcome = new BatchOutcome();
-        List<MetricSample> cleaned = cleaner().metrics(samples, nowNanos(), outcome);
+        List<MetricSample> cleaned = cleaner().metrics(samples, digest, nowNanos(), outcome);
         Set<MetricSample> unwritten = Collections.newSetFromMap(new IdentityHashMap<>());
         unwritten.addAll(cleaned);
         try {

@@ -34,6 +34,8 @@ class CleanerTest implements Cleaner.Listener {
     private static final long NOW = 1_800_000_000_000_000_000L;
 
     private final List<String> reports = new ArrayList<>();
+    private static final SecretDigest DIGEST = new SecretDigest(() -> new byte[32]);
+
     private Cleaner cleaner = new Cleaner(RedactionRules.DEFAULT, List.of());
 
     @Override
@@ -67,7 +69,7 @@ class CleanerTest implements Cleaner.Listener {
                 Origin.of("web"),
                 Metric.getDefaultInstance(),
                 NumberDataPoint.newBuilder().setTimeUnixNano(NOW).build());
-        assertThat(cleaner.metrics(List.of(empty), NOW, this))
+        assertThat(cleaner.metrics(List.of(empty), DIGEST, NOW, this))
                 .extracting(kept -> ((NumberDataPoint) kept.point()).getFlags())
                 .containsExactly(1);
         assertThat(reports).anyMatch(report -> report.endsWith("no_value"));
@@ -250,7 +252,11 @@ class CleanerTest implements Cleaner.Listener {
                         .toString())
                 .contains("REDACTED")
                 .doesNotContain("hunter2");
-        assertThat(cleaner.metrics(List.of(new MetricSample(origin, Metric.getDefaultInstance(), point)), NOW, this)
+        assertThat(cleaner.metrics(
+                                List.of(new MetricSample(origin, Metric.getDefaultInstance(), point)),
+                                DIGEST,
+                                NOW,
+                                this)
                         .toString())
                 .contains("REDACTED")
                 .doesNotContain("hunter2");
