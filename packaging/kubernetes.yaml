@@ -57,13 +57,6 @@ data:
     tls:
       peer:
         mode: required
-    tracing:
-      allow_from:
-      - 10.0.0.0/8
-      - 172.16.0.0/12
-      - 192.168.0.0/16
-      - 100.64.0.0/10
-      - fc00::/7
 ---
 # Source: gossamer/templates/rbac.yaml
 apiVersion: rbac.authorization.k8s.io/v1
@@ -164,7 +157,7 @@ spec:
       labels:
         app.kubernetes.io/name: gossamer
       annotations:
-        checksum/config: 5376c9b2379d3d4389a2db18a9b0d52e715b030b0d05f83240887cb5261c2cac
+        checksum/config: bac6ee97731a14cf5cf5e06d20f45fcb61e5ed52b67bc9a4e9bb069ac81153e8
         # A daemon that is stopped before its node is removed raises no alert.
         cluster-autoscaler.kubernetes.io/enable-ds-eviction: "true"
     spec:
@@ -295,7 +288,7 @@ spec:
       labels:
         app.kubernetes.io/name: gossamer-voter
       annotations:
-        checksum/config: 5376c9b2379d3d4389a2db18a9b0d52e715b030b0d05f83240887cb5261c2cac
+        checksum/config: bac6ee97731a14cf5cf5e06d20f45fcb61e5ed52b67bc9a4e9bb069ac81153e8
     spec:
       serviceAccountName: gossamer-voter
       enableServiceLinks: false

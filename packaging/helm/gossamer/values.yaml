@@ -12,7 +12,7 @@ config:
   network:
     secret_file: /etc/gossamer/secrets/secret
   api:
-    # Reading needs a token. Pods in tracing.allow_from may send telemetry without one.
+    # Reading needs a token. A node's own pods, and the networks in tracing.allow_from, may send telemetry without one.
     authentication: true
     anonymous_ingest: allow_from
   tls:
@@ -21,9 +21,6 @@ config:
   probe:
     authentication:
       stage: require
-  tracing:
-    # Narrow this to your pod network.
-    allow_from: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16, 100.64.0.0/10, "fc00::/7"]
   alerting:
     # At least one is required. `gossamer config apply` overrides them without a restart.
     receivers:
@@ -46,6 +43,7 @@ access:
 agents:
   hostPath: /var/lib/gossamer
   # Directories of the node that access.fileSystems does not show: the container runtime's socket, and the pods' volumes with their Secrets.
+  # On k0s and MicroK8s, the chart adds their own paths.
   hiddenPaths: [/run, /var/lib/kubelet/pods]
   # Listen on 4317, 4318 and 9411. Turn it off if a collector already uses these on the nodes.
   standardPorts: true

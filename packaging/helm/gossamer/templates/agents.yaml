@@ -3,7 +3,21 @@
 {{- $fileSystems := include "gossamer.may" (list . "fileSystems") }}
 {{- $cgroups := include "gossamer.may" (list . "cgroups") }}
 {{- $calls := (.Values.access).calls }}
-{{- $hidden := ternary (dig "hiddenPaths" (list "/run" "/var/lib/kubelet/pods") .Values.agents) (list) (not (empty $fileSystems)) }}
+{{- $hidden := list }}
+{{- if $fileSystems }}
+{{- $hidden = dig "hiddenPaths" (list "/run" "/var/lib/kubelet/pods") .Values.agents }}
+{{- /* Only where they exist, because the kubelet creates a hidden path. */}}
+{{- if contains "k0s" .Capabilities.KubeVersion.Version }}
+{{- $hidden = append $hidden "/var/lib/k0s/kubelet/pods" | uniq }}
+{{- end }}
+{{- range (lookup "v1" "Node" "" "").items }}
+{{- if contains "k0s" (dig "status" "nodeInfo" "kubeletVersion" "" .) }}
+{{- $hidden = append $hidden "/var/lib/k0s/kubelet/pods" | uniq }}
+{{- else if dig "metadata" "labels" "microk8s.io/cluster" "" . }}
+{{- $hidden = concat $hidden (list "/var/snap/microk8s/common/run" "/var/snap/microk8s/common/var/lib/kubelet/pods") | uniq }}
+{{- end }}
+{{- end }}
+{{- end }}
 apiVersion: apps/v1
 kind: DaemonSet
 metadata:

@@ -1,6 +1,5 @@
 package io.gossamer.metrics;
 
-import io.gossamer.telemetry.clean.LabelMasker;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.ControlView;
@@ -46,6 +45,7 @@ import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.promql.syntax.Steps;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.TraceStore;
+import io.gossamer.telemetry.clean.LabelMasker;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -179,7 +179,7 @@ public final class MetricsModule implements NodeModule, ScrapeRegistry {
     /** Must be called before {@link #start}. */
     @Override
     public void addJob(ScrapeRegistry.Job job) {
-        scraper.addJob(new BuiltInJob(job.name(), job.settings(), job.targets()));
+        scraper.addJob(new BuiltInJob(job.name(), job.settings(), job.targets(), job.tls()));
     }
 
     /** Must be called before {@link #start}. */

@@ -1,8 +1,5 @@
 package io.gossamer.telemetry;
 
-import io.gossamer.telemetry.clean.SecretDigest;
-import io.gossamer.telemetry.clean.LabelMasker;
-import io.gossamer.telemetry.clean.RedactionRules;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -26,6 +23,9 @@ import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.LogSelection;
 import io.gossamer.storage.trace.internal.MetricSource;
 import io.gossamer.storage.trace.internal.SpanBatch;
+import io.gossamer.telemetry.clean.LabelMasker;
+import io.gossamer.telemetry.clean.RedactionRules;
+import io.gossamer.telemetry.clean.SecretDigest;
 import io.gossamer.telemetry.config.TracingConfig;
 import io.gossamer.telemetry.ingest.GrpcReceiver;
 import io.gossamer.telemetry.ingest.HostLogBatch;
@@ -130,16 +130,22 @@ public final class TelemetryModule implements NodeModule {
     private volatile LabelMasker labelMasker;
     private final CompletableFuture<IngestPipeline> registeredPipeline = new CompletableFuture<>();
     private final CompletableFuture<MetricStore> metrics = new CompletableFuture<>();
+    private volatile Optional<Predicate<InetAddress>> pods = Optional.empty();
     private volatile Optional<String> damage = Optional.empty();
 
     /** The store whose rebuild was last announced. */
     private volatile @Nullable TraceStore announced;
 
     public TelemetryModule(
-            NodeContext context, MembershipModule membership, MirrorModule mirror, MeterRegistry meters, SecretDigest digest) {
+            NodeContext context,
+            MembershipModule membership,
+            MirrorModule mirror,
+            MeterRegistry meters,
+            SecretDigest digest) {
         this.meters = meters;
         this.digest = digest;
-        labelMasker = new LabelMasker(context.config().section(TracingConfig.SECTION).redaction(), digest);
+        labelMasker =
+                new LabelMasker(context.config().section(TracingConfig.SECTION).redaction(), digest);
         this.context = context;
         Supplier<TracingConfig> config = () -> context.config().section(TracingConfig.SECTION);
         KeepDecisions decisions = new KeepDecisions();
@@ -153,7 +159,8 @@ public final class TelemetryModule implements NodeModule {
                 config,
                 stores,
                 new IngestQueue(QUEUE_BYTES, ingestThread, context.clock()::monotonicNanos),
-                new IngestCounters(meters, context.clock()));
+                new IngestCounters(meters, context.clock()),
+                () -> pods);
         peers = new TracePeers(membership);
         router = new TraceRouter(context.self().toString(), decisions::add);
         directory = new DirectoryService(context.self().toString(), router, peers, config, context.clock());
@@ -244,6 +251,11 @@ public final class TelemetryModule implements NodeModule {
                     "reports from this address are not accepted",
                     "add its network to tracing.allow_from, or use a token");
         }
+    }
+
+    /** Treats the addresses of this node's pods as if they were in {@code tracing.allow_from}. The test must not block. */
+    public void acceptPods(Predicate<InetAddress> isPod) {
+        pods = Optional.of(isPod);
     }
 
     /** Whether telemetry without a token is accepted from an address. */

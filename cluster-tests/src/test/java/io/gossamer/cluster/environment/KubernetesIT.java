@@ -83,6 +83,12 @@ class KubernetesIT {
     }
 
     @Test
+    void thePodsVolumesAreHiddenOnK0s() throws IOException {
+        assertThat(render("--kube-version", "v1.30.0+k0s").text())
+                .contains("mountPath: \"/host/root/var/lib/k0s/kubelet/pods\"");
+    }
+
+    @Test
     void settingsThatWouldLosePagesAreRefused() throws IOException {
         assertThat(render("--set", "config.alerting.receivers=null").text()).contains("alerts would reach nobody");
         assertThat(render("--set", "voters.replicas=2").code()).isNotZero();
@@ -93,7 +99,9 @@ class KubernetesIT {
     @NeedsRoot
     void theMeshFormsTakesTracesIgnoresAScaleDownSurvivesReschedulingAndPages() throws Exception {
         for (Object document : new Load(LoadSettings.builder().build())
-                .loadAllFromString(render("--set", "example.enabled=true,access.api=false,access.fileSystems=false")
+                .loadAllFromString(render(
+                                "--set",
+                                "example.enabled=true,access.api=false,access.fileSystems=false,config.tracing.allow_from={100.64.0.0/24}")
                         .text())) {
             JsonObject object = new Gson().toJsonTree(document).getAsJsonObject();
             objects.put(object.get("kind").getAsString(), object);

@@ -59,16 +59,35 @@ class ChartIT {
     void aClusterOfOneNodeIsWatchedAfterOneInstall() throws IOException {
         cluster.start(1);
         cluster.sh("SCRAPE=true deploy web \"$serve\" \"$probe\"; deploy reader \"$read_web\"");
+        cluster.sh("""
+                deploy checkout "${checkout//CART_/WEB_}"
+                kubectl label node node-1 microk8s.io/cluster=true
+                install -D /dev/null /var/snap/microk8s/common/var/lib/kubelet/pods/secret
+                install -D /dev/null /var/snap/microk8s/common/run/containerd.sock
+                """);
         cluster.install(CHART + " --set access.calls=true");
         cluster.await(120, "api workloads", "web");
         cluster.sh("deploy cart 'echo no such table; exit 3'");
         cluster.await(60, "api members", "eu/eu-a");
         assertThat(
                         cluster.sh(
-                                "kubectl -n gossamer exec daemonset/gossamer -c gossamer -- find /host/root/run /host/root/var/lib/kubelet/pods -mindepth 1"))
+                                "kubectl -n gossamer exec daemonset/gossamer -c gossamer -- find /host/root/run /host/root/var/lib/kubelet/pods"
+                                        + " /host/root/var/snap/microk8s/common/run /host/root/var/snap/microk8s/common/var/lib/kubelet/pods -mindepth 1"))
                 .as("the runtime's socket and other pods' Secrets")
                 .isEmpty();
         cluster.await(60, "api logs attributes=k8s.workload.name=cart", "no such table");
+        cluster.await(60, "gossamer traces", "POST /pay");
+        assertThat(cluster.sh("""
+                ip netns add office
+                ip link add office type veth peer name eth0 netns office
+                ip address add 192.168.77.1/24 dev office; ip link set office up
+                office() { nsenter --net=/run/netns/office "$@"; }
+                office ip address add 192.168.77.2/24 dev eth0; office ip link set eth0 up
+                office curl -s --json '{}' http://192.168.77.1:4318/v1/traces
+                """))
+                .as("a private address that is no pod's")
+                .contains("Telemetry from 192.168.77.2 is not accepted");
+        cluster.await(120, "promql 'up{job=\"kubernetes-cadvisor\"} == 1'", "node-1");
         cluster.await(120, "promql 'orders_total{workload=\"web\"}'", "kubernetes-pods");
         assertThat(cluster.await(
                         60,

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -34,10 +35,10 @@ import org.bouncycastle.asn1.ASN1Primitive;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 
-/** Whom a TLS client trusts and how it identifies itself. Immutable; parse once and reuse. */
+/** Whom a TLS client trusts and how it identifies itself. Thread-safe; parse once and reuse. */
 public final class ClientTls {
     /** The JVM's trusted authorities and no client certificate. */
-    public static final ClientTls SYSTEM = new ClientTls(Optional.empty(), new KeyManager[0], true);
+    public static final ClientTls SYSTEM = new ClientTls(Optional.empty(), new KeyManager[0], true, Optional.empty());
 
     private static final Pattern PEM = Pattern.compile("(?s)-----BEGIN ([A-Z ]+)-----(.*?)-----END \\1-----");
     private static final Pattern STRICT_NAME = Pattern.compile("([a-z0-9]([a-z0-9-]*[a-z0-9])?(\\.|$))+");
@@ -45,8 +46,14 @@ public final class ClientTls {
     private final Optional<Authorities> authorities;
     private final KeyManager[] identity;
     private final boolean verify;
+    private final Optional<AtomicReference<PublicKey>> pin;
 
-    private ClientTls(Optional<Authorities> authorities, KeyManager[] identity, boolean verify) {
+    private ClientTls(
+            Optional<Authorities> authorities,
+            KeyManager[] identity,
+            boolean verify,
+            Optional<AtomicReference<PublicKey>> pin) {
+        this.pin = pin;
         this.authorities = authorities;
         this.identity = identity;
         this.verify = verify;
@@ -67,10 +74,17 @@ public final class ClientTls {
                     keyPem.isEmpty()
                             ? new KeyManager[0]
                             : identity(certificates(certificatePem, "client certificate"), keyPem),
-                    verify);
+                    verify,
+                    Optional.empty());
         } catch (GeneralSecurityException | IOException wrong) {
             throw new IllegalArgumentException("invalid certificate or key: " + wrong.getMessage(), wrong);
         }
+    }
+
+    /** For one server, which may sign its own certificate. Trusts what the CA has signed, and the key that the first connection shows. */
+    public static ClientTls pinning(String caPem) {
+        ClientTls plain = of(caPem, "", "", true);
+        return new ClientTls(plain.authorities, plain.identity, true, Optional.of(new AtomicReference<>()));
     }
 
     /** Each engine has its own context, so no session is resumed and the certificate is checked every time. */
@@ -80,7 +94,7 @@ public final class ClientTls {
         boolean jdkChecksName =
                 HostNames.isAddress(name) || STRICT_NAME.matcher(name).matches();
         ServerCheck check = new ServerCheck(
-                authorities.orElseGet(Authorities::system), verify, jdkChecksName ? "" : name, firstToExpire);
+                authorities.orElseGet(Authorities::system), verify, pin, jdkChecksName ? "" : name, firstToExpire);
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(identity, new TrustManager[] {check}, null);
         SSLEngine engine = context.createSSLEngine(name, port);

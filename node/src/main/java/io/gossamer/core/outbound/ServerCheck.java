@@ -1,10 +1,13 @@
 package io.gossamer.core.outbound;
 
 import java.net.Socket;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -15,14 +18,20 @@ final class ServerCheck extends X509ExtendedTrustManager {
 
     private final Authorities authorities;
     private final boolean verify;
+    private final Optional<AtomicReference<PublicKey>> pin;
     private final String uncheckedName;
     private final Consumer<X509Certificate> firstToExpire;
 
     /** {@code uncheckedName} is a host name that the JDK refuses to match, such as {@code web_app}; otherwise empty. */
     ServerCheck(
-            Authorities authorities, boolean verify, String uncheckedName, Consumer<X509Certificate> firstToExpire) {
+            Authorities authorities,
+            boolean verify,
+            Optional<AtomicReference<PublicKey>> pin,
+            String uncheckedName,
+            Consumer<X509Certificate> firstToExpire) {
         this.authorities = authorities;
         this.verify = verify;
+        this.pin = pin;
         this.uncheckedName = uncheckedName;
         this.firstToExpire = firstToExpire;
     }
@@ -31,7 +40,7 @@ final class ServerCheck extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
         X509Certificate earliest = authorities.firstToExpire(chain);
         firstToExpire.accept(earliest);
-        if (!verify) {
+        if (!verify || isPinned(chain[0].getPublicKey())) {
             return;
         }
         earliest.checkValidity(); // the JDK accepts an expired root; other clients do not
@@ -69,6 +78,11 @@ final class ServerCheck extends X509ExtendedTrustManager {
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0];
+    }
+
+    private boolean isPinned(PublicKey key) {
+        pin.ifPresent(first -> first.compareAndSet(null, key));
+        return pin.filter(first -> key.equals(first.get())).isPresent();
     }
 
     /** RFC 9525: the exact name, or a wildcard for the first of at least three labels. */

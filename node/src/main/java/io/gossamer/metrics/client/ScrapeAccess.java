@@ -32,7 +32,8 @@ public record ScrapeAccess(
         String certificateFile,
         String keyFile,
         boolean verify,
-        ProxySettings proxy) {
+        ProxySettings proxy,
+        Optional<ClientTls> builtInTls) {
     private static final String MASK = "********";
 
     /** Not {@link ConfigKey#asSecret}, whose file would be read at once and could lie anywhere. */
@@ -132,7 +133,24 @@ public record ScrapeAccess(
                 tls.find(CERT_FILE).orElse(""),
                 tls.find(KEY_FILE).orElse(""),
                 !tls.get(INSECURE),
-                ProxySettings.read(job, proxyFromEnvironment));
+                ProxySettings.read(job, proxyFromEnvironment),
+                Optional.empty());
+    }
+
+    /** With the TLS settings of a built-in job, in place of the files. */
+    public ScrapeAccess withTls(Optional<ClientTls> tls) {
+        return new ScrapeAccess(
+                scheme,
+                username,
+                credentials,
+                credentialsFile,
+                serverName,
+                caFile,
+                certificateFile,
+                keyFile,
+                verify,
+                proxy,
+                tls);
     }
 
     public Optional<String> authorization(SharedFilesConfig files) throws IOException {
@@ -152,7 +170,9 @@ public record ScrapeAccess(
     }
 
     public ClientTls tls(SharedFilesConfig files) throws IOException {
-        return ClientTls.of(read(caFile, files), read(certificateFile, files), read(keyFile, files), verify);
+        return builtInTls.isPresent()
+                ? builtInTls.get()
+                : ClientTls.of(read(caFile, files), read(certificateFile, files), read(keyFile, files), verify);
     }
 
     /** Without the credentials. */

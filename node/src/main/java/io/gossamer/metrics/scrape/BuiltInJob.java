@@ -2,6 +2,7 @@ package io.gossamer.metrics.scrape;
 
 import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.ValueType;
+import io.gossamer.core.outbound.ClientTls;
 import io.gossamer.inventory.targets.Discovery;
 import java.util.HashMap;
 import java.util.List;
@@ -16,11 +17,13 @@ public final class BuiltInJob {
     final String name;
     final Discovery targets;
     private final Supplier<Map<String, Object>> settings;
+    private final Optional<ClientTls> tls;
     private Map<String, Object> parsed = Map.of();
     private @Nullable ScrapeJob job;
 
     /** @param settings its other fields, as in {@code scrape_configs} */
-    public BuiltInJob(String name, Supplier<Map<String, Object>> settings, Discovery targets) {
+    public BuiltInJob(String name, Supplier<Map<String, Object>> settings, Discovery targets, Optional<ClientTls> tls) {
+        this.tls = tls;
         this.name = name;
         this.settings = settings;
         this.targets = targets;
@@ -32,7 +35,8 @@ public final class BuiltInJob {
         if (job == null || !fields.equals(parsed)) {
             try {
                 job = ScrapeJob.read(ScrapeJob.LIST.read(raw(List.of(fields))), Optional.empty())
-                        .get(0);
+                        .get(0)
+                        .withTls(tls);
             } catch (ValueType.WrongValueException e) {
                 throw new IllegalStateException(e);
             }

@@ -7,6 +7,7 @@ import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
+import io.gossamer.core.outbound.ClientTls;
 import io.gossamer.inventory.targets.DiscoveryType;
 import io.gossamer.inventory.targets.TargetGroup;
 import io.gossamer.metrics.client.ProxySettings;
@@ -171,5 +172,25 @@ record ScrapeJob(
                 List.copyOf(discoveries),
                 RelabelRule.read(entry.get(RELABEL)),
                 RelabelRule.read(entry.get(METRIC_RELABEL)));
+    }
+
+    ScrapeJob withTls(Optional<ClientTls> tls) {
+        return new ScrapeJob(
+                name,
+                nodes,
+                interval,
+                timeout,
+                scheme,
+                path,
+                parameters,
+                honorLabels,
+                honorTimestamps,
+                followRedirects,
+                sampleLimit,
+                access.withTls(tls),
+                groups,
+                discoveries,
+                targetRules,
+                metricRules);
     }
 }

@@ -5,11 +5,20 @@ import io.gossamer.telemetry.config.TracingConfig;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The checks that both receivers make before they read a body. Thread-safe and non-blocking. */
+/**
+ * The checks that both receivers make before they read a body. Thread-safe and non-blocking.
+ *
+ * @param pods tests for the addresses of this node's pods; empty outside Kubernetes
+ */
 public record IngestGate(
-        Supplier<TracingConfig> config, StoreHolder store, IngestQueue queue, IngestCounters counters) {
+        Supplier<TracingConfig> config,
+        StoreHolder store,
+        IngestQueue queue,
+        IngestCounters counters,
+        Supplier<Optional<Predicate<InetAddress>>> pods) {
     /** Admits a request or throws a {@link Refusal}. */
     IngestQueue.Ticket admit(Caller caller) {
         TracingConfig settings = config.get();
@@ -19,7 +28,7 @@ public record IngestGate(
         }
         if (!allows(caller)) {
             throw new Refusal(
-                    Refusal.Reason.FORBIDDEN,
+                    pods.get().isPresent() ? Refusal.Reason.UNKNOWN_POD : Refusal.Reason.FORBIDDEN,
                     "Telemetry from " + address(caller) + " is not accepted; add its network to tracing.allow_from");
         }
         Optional<String> problem = store.problem();
@@ -46,9 +55,10 @@ public record IngestGate(
                 || (caller.remote() instanceof InetSocketAddress remote && isListed(remote.getAddress()));
     }
 
-    /** Whether {@code tracing.allow_from} covers an address. */
+    /** Whether an address is in {@code tracing.allow_from}, or belongs to a pod of this node. */
     public boolean isListed(InetAddress address) {
-        return config.get().allowFrom().stream().anyMatch(network -> network.contains(address));
+        return config.get().allowFrom().stream().anyMatch(network -> network.contains(address))
+                || pods.get().filter(isPod -> isPod.test(address)).isPresent();
     }
 
     void reserve(IngestQueue.Ticket ticket, long totalBytes) {

@@ -20,6 +20,8 @@ public final class Refusal extends RuntimeException {
         MALFORMED(400, Status.Code.INVALID_ARGUMENT),
         UNAUTHENTICATED(401, Status.Code.UNAUTHENTICATED),
         FORBIDDEN(403, Status.Code.PERMISSION_DENIED),
+        /** A new pod may send before Kubernetes reports its address. */
+        UNKNOWN_POD(503, Status.Code.UNAVAILABLE),
         TOO_LARGE(413, Status.Code.INVALID_ARGUMENT),
         UNSUPPORTED(415, Status.Code.UNIMPLEMENTED),
         OVERLOADED(429, Status.Code.UNAVAILABLE),

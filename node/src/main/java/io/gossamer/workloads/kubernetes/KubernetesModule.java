@@ -1,5 +1,6 @@
 package io.gossamer.workloads.kubernetes;
 
+import com.google.common.base.Suppliers;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.membership.MembershipModule;
@@ -8,6 +9,7 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.core.os.Niceness;
+import io.gossamer.core.outbound.ClientTls;
 import io.gossamer.detect.SharedHosts;
 import io.gossamer.history.changes.ChangeLog;
 import io.gossamer.history.hosts.HostsConfig;
@@ -37,6 +39,8 @@ import io.gossamer.workloads.local.PodEnricher;
 import io.gossamer.workloads.local.WorkloadSource;
 import io.gossamer.workloads.model.ClusterNode;
 import io.gossamer.workloads.rules.Troubles;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +49,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 
 /** Watches this node's pods and, while this node leads, the whole cluster. Without {@code kubernetes.node} it starts no thread and loads no client. */
 public final class KubernetesModule implements NodeModule {
@@ -65,6 +70,9 @@ public final class KubernetesModule implements NodeModule {
     private final boolean watchesPods;
 
     private final ApiServer api = new ApiServer();
+    /** Most kubelets sign their own certificate. The kubelet has just started this pod, so the first server on its port is the kubelet. */
+    private final Supplier<ClientTls> kubeletTls = Suppliers.memoize(() -> ClientTls.pinning(ApiServer.authority()));
+
     private final LocalPods pods;
     private final ContainerUsage usage;
     private final WorkloadSource source;
@@ -109,7 +117,7 @@ public final class KubernetesModule implements NodeModule {
         if (watchesPods) {
             host.usePods(pods);
             host.sockets().subscribe(source::add);
-            metrics.addJob(DefaultJobs.containers(node, this::kubelet));
+            metrics.addJob(DefaultJobs.containers(node, this::kubelet, kubeletTls.get()));
             metrics.addJob(DefaultJobs.annotated(pods, () -> config().annotations()));
             hosts.samples().subscribe(sample -> local.ifPresent(watcher -> watcher.observe(sample)));
         }
@@ -143,6 +151,7 @@ public final class KubernetesModule implements NodeModule {
             return;
         }
         if (watchesPods) {
+            telemetry.acceptPods(this::isOwnPod);
             telemetry.enrichWith(new PodEnricher(pods));
             telemetry.hostLogs().subscribe(pods::addLogs);
             telemetry.deletedLogs().subscribe(pods::forgetLogs);
@@ -169,6 +178,7 @@ public final class KubernetesModule implements NodeModule {
                     context.clock(),
                     pods,
                     usage,
+                    kubeletTls.get(),
                     service::send));
         }
         context.scheduler().every(thread, PERIOD, "Kubernetes node check", this::checkNode);
@@ -177,6 +187,20 @@ public final class KubernetesModule implements NodeModule {
 
     private Optional<ClusterNode> self() {
         return ownNode.flatMap(feed -> feed.values().stream().findFirst());
+    }
+
+    private boolean isOwnPod(InetAddress address) {
+        if (self().flatMap(ClusterNode::podNetwork)
+                .filter(range -> range.contains(address))
+                .isPresent()) {
+            return true;
+        }
+        String literal = NetUtil.toAddressString(address);
+        // A pod that has finished still lists its address, which another machine may have by now.
+        return pods.entries().stream()
+                .anyMatch(entry -> entry.exists()
+                        && entry.pod().addresses().contains(literal)
+                        && !List.of("Succeeded", "Failed").contains(entry.pod().phase()));
     }
 
     private Optional<String> kubelet() {

@@ -1,6 +1,7 @@
 package io.gossamer.workloads.model;
 
 import io.gossamer.model.Endpoint;
+import io.gossamer.text.Subnet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
  * A Node.
  *
  * @param addresses its internal ones first
+ * @param podNetwork the range that is reserved for its pods; not every cluster has one
  * @param zone region/zone, or as much of that as its labels give
  * @param removing whether an autoscaler or its cloud is about to remove it
  * @param trouble why it is not ready, or empty
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
 public record ClusterNode(
         String name,
         List<String> addresses,
+        Optional<Subnet> podNetwork,
         int kubeletPort,
         String zone,
         boolean cordoned,
@@ -42,6 +45,9 @@ public record ClusterNode(
                                 .filter(each -> each.text("type").equals(type)))
                         .map(each -> each.text("address"))
                         .toList(),
+                Optional.of(node.text("spec", "podCIDR"))
+                        .filter(range -> !range.isEmpty())
+                        .map(Subnet::parse),
                 (int) node.number("status", "daemonEndpoints", "kubeletEndpoint", "Port"),
                 Stream.of("region", "zone")
                         .map(level -> node.text("metadata", "labels", "topology.kubernetes.io/" + level))

@@ -64,7 +64,8 @@ class AdmissionTest {
                 () -> config,
                 new StoreHolder(directory, config::limits, new SystemClock(), () -> {}),
                 queue,
-                new IngestCounters(new SimpleMeterRegistry(), new SystemClock()));
+                new IngestCounters(new SimpleMeterRegistry(), new SystemClock()),
+                Optional::empty);
         Function<String, Caller> from =
                 address -> Caller.of(new InetSocketAddress(address, 1), new InetSocketAddress("192.0.2.1", 2));
         List.of("127.0.0.1", "::1", "192.0.2.1", "172.17.0.9")

@@ -70,7 +70,7 @@ class StrangersTest {
             AccessPolicy access =
                     new IngestAccess(node.module(SecurityModule.class).policy(), counters);
             TracingConfig config = node.context().config().section(TracingConfig.SECTION);
-            IngestGate gate = new IngestGate(() -> config, null, null, counters);
+            IngestGate gate = new IngestGate(() -> config, null, null, counters, Optional::empty);
 
             deny(access, "");
             deny(access, "Bearer gsm_" + "0".repeat(64));

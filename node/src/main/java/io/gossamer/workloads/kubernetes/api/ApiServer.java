@@ -51,6 +51,11 @@ public final class ApiServer implements AutoCloseable {
         return new ProcFiles(ACCOUNT).text("token").strip();
     }
 
+    /** The cluster's CA, as PEM. Empty outside a pod. */
+    public static String authority() {
+        return new ProcFiles(ACCOUNT).text("ca.crt").strip();
+    }
+
     /** Empty outside a pod. */
     public static String ownNamespace() {
         return new ProcFiles(ACCOUNT).text("namespace").strip();

@@ -34,13 +34,15 @@ final class KubeletStats implements AutoCloseable {
     private static final int MARGIN = 3;
 
     private final HttpSender http = new HttpSender("gossamer-kubelet");
-
-    /** Most kubelets sign their own certificate. This one is at an address of this host, so nothing lies in between. */
-    private final ClientTls tls = ClientTls.of("", "", "", false);
+    private final ClientTls tls;
 
     private volatile Map<String, PodReport> byUid = Map.of();
     private volatile Map<String, Long> diskBytes = Map.of();
     private volatile Optional<String> problem = Optional.empty();
+
+    KubeletStats(ClientTls tls) {
+        this.tls = tls;
+    }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the handler takes every outcome
     void refresh(String kubelet) {
@@ -56,10 +58,12 @@ final class KubeletStats implements AutoCloseable {
                         tls,
                         Set.of(HttpCall.Option.KEEP_BODY, HttpCall.Option.LARGE_BODY))
                 .thenAccept(this::accept)
-                .whenComplete((done, failure) -> problem = Optional.ofNullable(failure)
-                        .map(cause -> "Cannot read the kubelet's statistics, so full volumes go unnoticed: "
-                                + NetworkException.describe(cause)
-                                + ". Check its access, or turn off kubernetes.kubelet."));
+                .whenComplete(
+                        (done, failure) -> problem = Optional.ofNullable(failure)
+                                .map(
+                                        cause -> "Cannot read the kubelet's statistics, so full volumes go unnoticed: "
+                                                + NetworkException.describe(cause)
+                                                + ". Check its access, restart this pod if the kubelet has a new certificate, or turn off kubernetes.kubelet."));
     }
 
     /** Without a kubelet to ask, neither a full volume nor a failure may linger. */

@@ -1,5 +1,6 @@
 package io.gossamer.workloads.kubernetes.local;
 
+import io.gossamer.core.outbound.ClientTls;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.PodReport;
 import io.gossamer.proto.PodReports;
@@ -47,7 +48,7 @@ public final class NodeWatcher implements AutoCloseable {
     private final ContainerUsage usage;
     private final Feed<Pod> pods;
     private final Feed<ClusterService> services;
-    private final KubeletStats stats = new KubeletStats();
+    private final KubeletStats stats;
     private ServiceIndex index = new ServiceIndex(List.of());
     private long podChanges;
     private long serviceChanges;
@@ -60,7 +61,15 @@ public final class NodeWatcher implements AutoCloseable {
     private final FullMounts mounts = new FullMounts();
 
     public NodeWatcher(
-            ApiServer api, String node, Path root, Clock clock, LocalPods local, ContainerUsage usage, Leader leader) {
+            ApiServer api,
+            String node,
+            Path root,
+            Clock clock,
+            LocalPods local,
+            ContainerUsage usage,
+            ClientTls kubeletTls,
+            Leader leader) {
+        this.stats = new KubeletStats(kubeletTls);
         this.usage = usage;
         this.node = node;
         this.root = root;

@@ -1,5 +1,6 @@
 package io.gossamer.workloads.kubernetes.scrape;
 
+import io.gossamer.core.outbound.ClientTls;
 import io.gossamer.inventory.targets.ScrapeRegistry;
 import io.gossamer.inventory.targets.TargetGroup;
 import io.gossamer.workloads.kubernetes.api.ApiServer;
@@ -24,7 +25,7 @@ public final class DefaultJobs {
 
     private DefaultJobs() {}
 
-    public static ScrapeRegistry.Job containers(String node, Supplier<Optional<String>> kubelet) {
+    public static ScrapeRegistry.Job containers(String node, Supplier<Optional<String>> kubelet, ClientTls tls) {
         return new ScrapeRegistry.Job(
                 "kubernetes-cadvisor",
                 () -> Map.of(
@@ -38,8 +39,6 @@ public final class DefaultJobs {
                         false,
                         "bearer_token",
                         ApiServer.token(),
-                        "tls_config",
-                        Map.of("insecure_skip_verify", true),
                         "metric_relabel_configs",
                         List.of(Map.of(
                                 "action", "keep", "source_labels", List.of("__name__"), "regex", CONTAINER_METRICS))),
@@ -47,7 +46,8 @@ public final class DefaultJobs {
                         .get()
                         .map(address -> new TargetGroup(List.of(address), Map.of("instance", node, "node", node)))
                         .stream()
-                        .toList());
+                        .toList(),
+                Optional.of(tls));
     }
 
     /** Whoever can start a pod chooses these targets, so they get no credentials and cannot redirect the daemon. */
@@ -70,7 +70,8 @@ public final class DefaultJobs {
                                         && entry.pod().phase().equals("Running")
                                         && !entry.pod().addresses().isEmpty())
                                 .flatMap(entry -> targets(entry, problems).stream())
-                                .toList());
+                                .toList(),
+                Optional.empty());
     }
 
     /** A port that both the pod and its service name is scraped once. */

@@ -3,6 +3,7 @@ package io.gossamer.workloads.kubernetes.local;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.core.os.Cgroups;
+import io.gossamer.core.outbound.ClientTls;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.inventory.LastLines;
 import io.gossamer.inventory.targets.ScrapeRegistry;
@@ -65,7 +66,7 @@ class LocalPodsTest {
 
     @Test
     void whatAPodHasWrittenCountsForItsWorkload() throws IOException {
-        try (KubeletStats stats = new KubeletStats()) {
+        try (KubeletStats stats = new KubeletStats(ClientTls.SYSTEM)) {
             stats.read(new StringReader("""
                     {"node": {"nodeName": "n1"}, "pods": [
                      {"podRef": {"name": "cart", "uid": "u1"}, "ephemeral-storage": {"capacityBytes": 9000000000, "usedBytes": 5000000000}},
