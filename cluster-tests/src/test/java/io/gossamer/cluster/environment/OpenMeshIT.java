@@ -37,12 +37,26 @@ class OpenMeshIT {
                     "n1 to save its peer",
                     60,
                     () -> sh(host, "grep 10.66.0.1:7411 /mnt/n1/peers").code() == 0);
+            assertASecuredHostSendsNoPlaintext(host);
             first.destroyForcibly().waitFor();
 
             Command.Outcome refused = sh(host, agent("n1"));
             assertThat(refused.code()).isEqualTo(6);
             assertThat(refused.text()).contains("its mesh has a member at 10.66.0.1:7411", "network.allow_no_secret");
         }
+    }
+
+    /** The open node answers at an address that is on no interface, as an impostor would. */
+    private static void assertASecuredHostSendsNoPlaintext(Sandbox host) throws IOException {
+        String ask = Sandbox.LAUNCHER + " members --at 10.66.9.9";
+        assertThat(sh(host, "ip route add local 10.66.9.9 dev lo; " + ask).text())
+                .contains("n1");
+
+        sh(host, Sandbox.LAUNCHER + " init --config /mnt/n3.yaml --data-dir /mnt/n3 --port-base 7421");
+        start(host, "n3", "--config /mnt/n3.yaml");
+        Command.Outcome refused = sh(host, "GOSSAMER_CONFIG=/mnt/n3.yaml " + ask);
+        assertThat(refused.code()).as(refused.text()).isNotZero();
+        assertThat(refused.text()).contains("TLS");
     }
 
     private static String agent(String name) {

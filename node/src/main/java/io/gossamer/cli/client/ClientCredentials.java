@@ -116,6 +116,24 @@ public record ClientCredentials(
         return completed;
     }
 
+    /** On a host whose node requires authentication, its credential, so that an answer from the network cannot turn TLS off. */
+    ClientCredentials forOtherHost() {
+        if (usesTls()) {
+            return this;
+        }
+        try {
+            GossamerConfig config = ConfigLoader.load(ConfigLoader.find(environment), environment, Map.of());
+            return Optional.of(SecurityConfig.of(config))
+                    .filter(SecurityConfig::authentication)
+                    .flatMap(security ->
+                            readable(security.credentialPath(config.node().dataDir())))
+                    .map(this::filledFrom)
+                    .orElse(this);
+        } catch (ConfigException unusable) {
+            return this;
+        }
+    }
+
     private Optional<LocalCredential> localCredential(SessionReply session) {
         try {
             Path offered = Path.of(session.getCredentialFile());

@@ -1,5 +1,6 @@
 package io.gossamer.cli.client;
 
+import io.gossamer.core.environment.OwnAddress;
 import io.gossamer.model.Endpoint;
 import io.gossamer.proto.GetSessionRequest;
 import io.gossamer.proto.SecurityGrpc;
@@ -67,8 +68,8 @@ final class DaemonChannel extends Channel implements AutoCloseable {
 
     /** Asks how to authenticate before sending any request, and again after each disconnect: a rotation replaces the credential. */
     private void open() {
-        ClientCredentials credentials = given;
-        if (!given.isComplete()) {
+        ClientCredentials credentials = OwnAddress.isStillHere(endpoint.host()) ? given : given.forOtherHost();
+        if (!credentials.isComplete()) {
             current = builder().usePlaintext().build();
             try {
                 credentials = given.completedFor(session());
