@@ -1,6 +1,7 @@
 package io.gossamer.config;
 
 import io.gossamer.config.value.RawValue.Place;
+import io.gossamer.text.YamlInput;
 import java.util.List;
 import org.snakeyaml.engine.v2.api.Load;
 
@@ -21,7 +22,7 @@ public record LoadedConfig(GossamerConfig config, List<String> warnings, List<Se
     public record Setting(String key, String shown, String origin) {
         /** As a tree: Boolean, Number, String, or List and Map of these. */
         public Object value() {
-            return new Load(YamlSource.settings(shown)).loadFromString(shown);
+            return new Load(YamlInput.settings(shown)).loadFromString(shown);
         }
     }
 

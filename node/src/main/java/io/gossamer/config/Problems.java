@@ -4,10 +4,10 @@ import io.gossamer.config.value.Nearest;
 import io.gossamer.config.value.RawValue.Place;
 import io.gossamer.config.value.ValueType.WrongValueException;
 import io.gossamer.text.Escape;
+import io.gossamer.text.YamlInput;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** What is wrong with a configuration so far: collected, so that a person mends everything in one go. */
 final class Problems {
@@ -15,9 +15,8 @@ final class Problems {
     static final int LINES_MAX = 40;
 
     /** Characters that look like a space or like nothing, typically pasted from a web page. */
-    static final Pattern INVISIBLE = Pattern.compile("[\\p{Zs}\\p{Cf}&&[^ ]]");
-
     private final List<String> lines = new ArrayList<>();
+
     private int dropped;
 
     void add(Place place, String key, String what) {
@@ -50,7 +49,7 @@ final class Problems {
 
     private void add(String line) {
         if (lines.size() < LINES_MAX) {
-            lines.add(INVISIBLE
+            lines.add(YamlInput.INVISIBLE
                     .matcher(Escape.line(line))
                     .replaceAll(found -> String.format("<U+%04X>", found.group().codePointAt(0))));
         } else {

@@ -9,13 +9,11 @@ import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.RawValue.Mapping;
 import io.gossamer.config.value.RawValue.Scalar;
 import io.gossamer.config.value.RawValue.Sequence;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
+import io.gossamer.text.YamlOutput;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.snakeyaml.engine.v2.nodes.Node;
+import org.snakeyaml.engine.v2.nodes.NodeTuple;
 
 /** Writes raw values as text that {@link YamlSource} reads back unchanged. */
 @NullMarked
@@ -24,63 +22,28 @@ final class RawText {
     /** The reader takes every scalar but null as text, so numbers and switches need no quotes. */
     private static final Pattern PLAIN = Pattern.compile("(?!(?i:null)$)[\\w/][\\w./:%+@=-]*(?<!:)");
 
-    private static final Pattern ESCAPED =
-            Pattern.compile("[\"\\\\\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}\\x{FEFF}\\x{FFFE}\\x{FFFF}]");
-
     private RawText() {}
 
     /** One setting per line, which keeps diffs short. */
     static String yaml(RawValue root) {
-        return block(root).stream().map(line -> line + "\n").collect(Collectors.joining());
+        return root instanceof Mapping mapping && mapping.fields().isEmpty() ? "" : YamlOutput.write(node(root), 2);
     }
 
-    private static List<String> block(RawValue raw) {
-        List<String> lines = new ArrayList<>();
+    private static Node node(RawValue raw) {
         if (raw instanceof Mapping mapping) {
-            mapping.fields().forEach((name, value) -> {
-                Optional<String> inline = inline(value);
-                lines.add(scalar(name) + ":" + inline.map(text -> " " + text).orElse(""));
-                if (inline.isEmpty()) {
-                    block(value).forEach(line -> lines.add("  " + line));
-                }
-            });
-        } else if (raw instanceof Sequence sequence) {
-            for (RawValue item : sequence.items()) {
-                List<String> inner = inline(item).map(List::of).orElseGet(() -> block(item));
-                for (int i = 0; i < inner.size(); i++) {
-                    lines.add((i == 0 ? "- " : "  ") + inner.get(i));
-                }
-            }
-        }
-        return lines;
-    }
-
-    private static Optional<String> inline(RawValue raw) {
-        if (raw instanceof Mapping mapping) {
-            return mapping.fields().isEmpty() ? Optional.of("{}") : Optional.empty();
+            return YamlOutput.mapping(mapping.fields().entrySet().stream()
+                    .map(field -> new NodeTuple(scalar(field.getKey()), node(field.getValue())))
+                    .toList());
         }
         if (raw instanceof Sequence sequence) {
-            return sequence.items().isEmpty() ? Optional.of("[]") : Optional.empty();
+            return YamlOutput.sequence(
+                    sequence.items().stream().map(RawText::node).toList());
         }
-        return Optional.of(raw instanceof Scalar scalar ? scalar(scalar.text()) : "null");
+        return raw instanceof Scalar scalar ? scalar(scalar.text()) : YamlOutput.plain("null");
     }
 
-    private static String scalar(String text) {
-        return PLAIN.matcher(text).matches()
-                ? text
-                : '"'
-                        + ESCAPED.matcher(text)
-                                .replaceAll(found -> Matcher.quoteReplacement(
-                                        escape(found.group().charAt(0))))
-                        + '"';
-    }
-
-    private static String escape(char c) {
-        return switch (c) {
-            case '"', '\\' -> "\\" + c;
-            case '\n' -> "\\n";
-            default -> String.format("\\u%04x", (int) c);
-        };
+    private static Node scalar(String text) {
+        return PLAIN.matcher(text).matches() ? YamlOutput.plain(text) : YamlOutput.quoted(text);
     }
 
     static JsonElement json(RawValue raw) {

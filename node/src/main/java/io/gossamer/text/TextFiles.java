@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -13,7 +12,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Reads user-supplied text the same way whichever editor saved it: UTF-8 or UTF-16, with any byte order mark and line ends. */
+/** Reads user-supplied text with any line ends: UTF-8, or UTF-16 with a byte order mark. */
 public final class TextFiles {
     /** Applies to pipes and devices as well as to regular files. */
     public static final int BYTES_MAX = 1 << 20;
@@ -71,11 +70,16 @@ public final class TextFiles {
     /** Like {@link #read}, for bytes already in memory. */
     public static String decode(byte[] bytes) throws IOException {
         CharBuffer decoded = CharBuffer.allocate(bytes.length);
-        boolean malformed = charset(bytes)
+        boolean marked = bytes.length >= 2 && (bytes[0] ^ bytes[1]) == 1 && (bytes[0] & 0xfe) == 0xfe;
+        boolean malformed = (marked ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
                 .newDecoder()
                 .decode(ByteBuffer.wrap(bytes), decoded, true)
                 .isError();
         String text = decoded.flip().toString().replace("\r\n", "\n").replace('\r', '\n');
+        if (text.indexOf(0) == 0 || text.indexOf(0) == 1) {
+            throw new IOException(
+                    "it starts with a zero byte, as UTF-16 without a byte order mark does; save the file as UTF-8");
+        }
         if (malformed) {
             long line = 1 + text.chars().filter(c -> c == '\n').count();
             throw new IOException("line " + line + " is not UTF-8 or UTF-16 text; save the file as UTF-8");
@@ -83,19 +87,5 @@ public final class TextFiles {
         int start = text.startsWith("\uFEFF") ? 1 : 0;
         int end = text.length() - (text.endsWith("\032") ? 1 : 0); // the end-of-file mark of DOS tools
         return text.substring(start, end);
-    }
-
-    private static Charset charset(byte[] bytes) {
-        if (bytes.length >= 2) {
-            int first = bytes[0] & 0xff;
-            int second = bytes[1] & 0xff;
-            if ((first == 0xff && second == 0xfe) || (first != 0 && second == 0)) {
-                return StandardCharsets.UTF_16LE;
-            }
-            if ((first == 0xfe && second == 0xff) || (first == 0 && second != 0)) {
-                return StandardCharsets.UTF_16BE;
-            }
-        }
-        return StandardCharsets.UTF_8;
     }
 }

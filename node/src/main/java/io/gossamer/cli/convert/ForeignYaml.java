@@ -4,6 +4,7 @@ import io.gossamer.config.value.RawValue;
 import io.gossamer.config.value.RawValue.Mapping;
 import io.gossamer.config.value.RawValue.Place;
 import io.gossamer.text.TextFiles;
+import io.gossamer.text.YamlInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,13 +12,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.Mark;
-import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -27,7 +22,6 @@ import org.snakeyaml.engine.v2.nodes.Tag;
 
 /** Reads YAML as Prometheus and Kubernetes allow it: with several documents, anchors and merge keys. Keys without a value are left out. */
 final class ForeignYaml {
-    private static final int DEPTH_MAX = 32;
 
     /** After aliases are expanded. */
     private static final int CHARACTERS_MAX = 8 << 20;
@@ -39,24 +33,18 @@ final class ForeignYaml {
         this.file = file;
     }
 
-    /** Errors begin with the file's name, and quote nothing of it. */
+    /** Errors begin with the file's name, and quote no value. */
     static List<RawValue> read(Path file) throws IOException {
         ForeignYaml yaml = new ForeignYaml(file);
         List<RawValue> documents = new ArrayList<>();
         try {
             String text = TextFiles.read(file);
-            LoadSettings settings = LoadSettings.builder()
-                    .setBufferSize(text.length() + 1)
-                    .setMaxAliasesForCollections(Integer.MAX_VALUE)
-                    .build();
-            for (Node node : new Compose(settings)
-                    .composeAllFromString(text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text)) {
+            for (Node node : YamlInput.documents(
+                    text.stripLeading().startsWith("{") ? YamlInput.ofJson(text) : text, YamlInput.Dialect.FULL)) {
                 documents.add(yaml.convert(node, 0));
             }
-        } catch (MarkedYamlEngineException malformed) {
-            throw new IOException(yaml.place(malformed.getProblemMark()).where() + ": invalid YAML", malformed);
-        } catch (YamlEngineException | StackOverflowError malformed) {
-            throw new IOException(file + ": invalid YAML", malformed);
+        } catch (YamlInput.MalformedException malformed) {
+            throw new IOException(file + ":" + malformed.line() + ": " + malformed.getMessage(), malformed);
         } catch (IOException unusable) {
             throw new IOException(file + ": " + unusable.getMessage(), unusable);
         }
@@ -64,18 +52,13 @@ final class ForeignYaml {
         return documents;
     }
 
-    private Place place(Optional<Mark> mark) {
-        return new Place(
-                RawValue.Origin.FILE, file + ":" + (mark.map(Mark::getLine).orElse(0) + 1));
-    }
-
     private RawValue convert(Node node, int depth) throws IOException {
         characters +=
                 16 + (node instanceof ScalarNode scalar ? scalar.getValue().length() : 0);
-        if (depth > DEPTH_MAX || characters > CHARACTERS_MAX) {
+        if (depth > YamlInput.DEPTH_MAX || characters > CHARACTERS_MAX) {
             throw new IOException("it is too large or too deep once its aliases are expanded");
         }
-        Place place = place(node.getStartMark());
+        Place place = new Place(RawValue.Origin.FILE, file + ":" + YamlInput.line(node));
         if (node instanceof ScalarNode scalar) {
             return scalar.getTag().equals(Tag.NULL)
                             || (scalar.isPlain() && scalar.getValue().equals("~"))
@@ -97,7 +80,7 @@ final class ForeignYaml {
         Map<String, RawValue> fields = new LinkedHashMap<>();
         Set<String> own = new HashSet<>();
         for (NodeTuple field : node.getValue()) {
-            int line = field.getKeyNode().getStartMark().map(Mark::getLine).orElse(0) + 1;
+            int line = YamlInput.line(field.getKeyNode());
             if (!(field.getKeyNode() instanceof ScalarNode key)) {
                 throw new IOException("line " + line + " looks like a template; render the file first");
             }

@@ -1,6 +1,7 @@
 package io.gossamer.metrics.discovery;
 
 import io.gossamer.inventory.targets.TargetGroup;
+import io.gossamer.text.YamlInput;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,9 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import org.snakeyaml.engine.v2.api.lowlevel.Compose;
-import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
 import org.snakeyaml.engine.v2.nodes.NodeTuple;
@@ -26,17 +24,11 @@ final class TargetDocument {
     static List<TargetGroup> parse(String text, boolean json, Map<String, String> sourceLabels) throws IOException {
         Node document;
         try {
-            // JSON may be indented with tabs, which YAML forbids.
-            document = new Compose(LoadSettings.builder()
-                            .setMaxAliasesForCollections(0)
-                            .setCodePointLimit(Integer.MAX_VALUE)
-                            // The parser fails on a surrogate pair that straddles two buffers.
-                            .setBufferSize(text.length() + 1)
-                            .build())
-                    .composeString(json ? text.replace('\t', ' ') : text)
+            document = YamlInput.document(json ? YamlInput.ofJson(text) : text, YamlInput.Dialect.PLAIN)
                     .orElse(null);
-        } catch (YamlEngineException | StackOverflowError malformed) {
-            throw new IOException("it is neither JSON nor YAML", malformed);
+        } catch (YamlInput.MalformedException malformed) {
+            throw new IOException(
+                    "it is neither JSON nor YAML: line " + malformed.line() + ": " + malformed.getMessage(), malformed);
         }
         List<TargetGroup> groups = new ArrayList<>();
         for (Node entry : items(document)) {

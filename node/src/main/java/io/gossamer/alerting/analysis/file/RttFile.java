@@ -5,11 +5,11 @@ import io.gossamer.text.Escape;
 import io.gossamer.text.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -52,9 +52,15 @@ public record RttFile(List<Point> points, List<String> notes) {
                 .toList();
         if (examples.isEmpty()) {
             throw new IOException(
-                    "found no rows with a time and an RTT; expected lines such as 2026-03-01 10:00:00,23.4");
+                    "found no rows with a time and an RTT; expected lines such as 2026-03-01 10:00:00,23.4, with months as numbers or in English");
         }
         Row example = examples.get(examples.size() / 2);
+        // The day and the year of such a date would pass for an RTT and a time.
+        Optional<String> month = TimeCells.foreignMonth(String.join(" ", example.cells()));
+        if (month.isPresent()) {
+            throw new IOException(
+                    problem(example, month.get(), "is not a known month; write months as numbers or in English"));
+        }
         Row header = rows.stream()
                 .takeWhile(row -> row.line() < examples.get(0).line())
                 .filter(row -> row.cells().stream().noneMatch(TimeCells::isTime)
@@ -113,11 +119,7 @@ public record RttFile(List<Point> points, List<String> notes) {
         if (bytes.length > 2 && bytes[0] == 'P' && bytes[1] == 'K' && bytes[2] == 3) {
             throw new IOException("this is a workbook or an archive; save the sheet as CSV");
         }
-        try {
-            return TextFiles.decode(bytes);
-        } catch (IOException notUnicode) {
-            return new String(bytes, Charset.forName("windows-1252"));
-        }
+        return TextFiles.decode(bytes);
     }
 
     private static boolean names(Row row) {
@@ -213,10 +215,11 @@ public record RttFile(List<Point> points, List<String> notes) {
         long[] second = order.isEmpty() ? validPrefix(cells, false) : first;
         int valid = Math.max(first.length, second.length);
         if (valid < cells.size()) {
-            throw new IOException(problem(
-                    data.get(valid),
-                    cells.get(valid),
-                    "is not a time like the others; use a form such as 2026-03-01 10:00:00"));
+            throw new IOException(
+                    problem(
+                            data.get(valid),
+                            cells.get(valid),
+                            "is not a time like the others; use a form such as 2026-03-01 10:00:00, with months as numbers or in English"));
         }
         if (first.length == second.length && span(first) == span(second) && first[0] != second[0]) {
             notes.add("reading '" + cells.get(0) + "' as day/month; --date-order mdy reads it as month/day");

@@ -6,11 +6,11 @@ import java.time.LocalTime;
 import java.time.Month;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.time.format.TextStyle;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,27 +22,34 @@ final class TimeCells {
             Pattern.compile("((?:19|20)\\d\\d)(\\d\\d)(\\d\\d)[T_ -]?(\\d\\d)(\\d\\d)(\\d\\d)Z?");
     private static final Pattern CLOCK = Pattern.compile(
             "(?i)(?:(?<=\\d)T|(?<!\\d))(\\d{1,2}):(\\d\\d)(?::(\\d\\d)(?:[.,](\\d{1,9}))?)?\\s*(?:([ap])\\.?m\\.?)?\\s*(?:Z|UTC|GMT)?\\s*([+-]\\d\\d(?::?\\d\\d)?)?");
-    private static final Pattern FILLER = Pattern.compile(
-            "(?i)\\b(mon|tue|wed|thu|fri|sat|sun)[a-z]*|\\b(at|utc|uhr)\\b|(?<=\\d)(st|nd|rd|th)|[年月日]");
+    private static final Pattern FILLER =
+            Pattern.compile("(?i)\\b(mon|tue|wed|thu|fri|sat|sun)[a-z]*|\\b(at|utc)\\b|(?<=\\d)(st|nd|rd|th)|[年月日]");
     private static final Pattern TOKEN = Pattern.compile("\\d+|\\p{L}+");
+    private static final Pattern NAMED_MONTH =
+            Pattern.compile("\\b\\d{1,2}\\.?[ -](?:de )?(\\p{L}{3,})\\.?[ -](?:de )?(?:19|20)\\d\\d\\b");
     private static final Map<String, Integer> MONTHS = months();
 
     private TimeCells() {}
 
     private static Map<String, Integer> months() {
         Map<String, Integer> months = new HashMap<>();
-        for (String language : List.of("en", "de", "fr", "es")) {
-            for (Month month : Month.values()) {
-                for (TextStyle style : List.of(TextStyle.FULL, TextStyle.SHORT)) {
-                    months.put(
-                            month.getDisplayName(style, Locale.forLanguageTag(language))
-                                    .replace(".", "")
-                                    .toLowerCase(Locale.ROOT),
-                            month.getValue());
-                }
-            }
+        for (Month month : Month.values()) {
+            String name = month.name().toLowerCase(Locale.ROOT);
+            months.put(name, month.getValue());
+            months.put(name.substring(0, 3), month.getValue());
         }
+        months.put("sept", Month.SEPTEMBER.getValue());
         return months;
+    }
+
+    /** The word that stands for a date's month, if it is not English. */
+    static Optional<String> foreignMonth(String line) {
+        return NAMED_MONTH
+                .matcher(line)
+                .results()
+                .map(date -> date.group(1))
+                .filter(month -> !MONTHS.containsKey(month.toLowerCase(Locale.ROOT)))
+                .findFirst();
     }
 
     static boolean isNumber(String cell) {

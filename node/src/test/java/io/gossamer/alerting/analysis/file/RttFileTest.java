@@ -41,6 +41,14 @@ final class RttFileTest {
     }
 
     @Test
+    void anotherLanguageOrCodePageIsNamed() {
+        assertThatThrownBy(() -> read("Zeit;RTT\n14. Oktober 2026 15:00;12")).hasMessageContaining("in English");
+        byte[] latin = "time,rtt (µs)\n1773500400,12".getBytes(StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(() -> RttFile.read(new ByteArrayInputStream(latin), RttFile.Options.AUTOMATIC))
+                .hasMessageContaining("line 1 is not UTF-8");
+    }
+
+    @Test
     void rowsWithoutAReplyKeepTheirIndex() throws IOException {
         assertThat(read("t,rtt\n1,\n2,timeout\n3,-3\n4,20"))
                 .filteredOn(point -> point.rttSeconds() > 0)
