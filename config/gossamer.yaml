@@ -283,7 +283,7 @@ tls:
     # PEM private key of tls.api.cert_file.
     # key_file:                         # a path
   peer:
-    # auto: refuse plaintext peers once all members support TLS; required: always; optional: never (for a rollback).
+    # auto: refuse plaintext peers if there is a secret; required: the same, and do not start without one; optional: accept them.
     # mode: auto                        # one of auto, required, optional
     # PEM certificates of your own CA for peers.
     # ca_file:                          # a path

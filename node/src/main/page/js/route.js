@@ -1,8 +1,6 @@
 // The URL's hash is the view: #/link/n1/n2?range=1h. Whoever gets the URL sees the same.
 import { signal } from "./ui.js";
 
-const MATRIX_KEYS = ["metric", "filter", "zones", "back"];
-
 /** The part of a query that is the time range. */
 export const timeOf = ({ range, start, end, compare }) => ({ range, start, end, compare });
 
@@ -12,15 +10,7 @@ export const NO_TIME = timeOf({});
 function parse() {
   const [path, query = ""] = location.hash.replace(/^#\/?/, "").split(/\?(.*)/s);
   const parts = path.split("/").map(decode);
-  return upgrade({ view: parts[0] || "home", args: parts.slice(1), query: Object.fromEntries(new URLSearchParams(query)) });
-}
-
-/** Maps the URLs of earlier releases to today's views. */
-function upgrade({ view, args, query: { since, ...query } }) {
-  if (since) query.range ??= since;
-  if (view === "mesh" || (view === "home" && MATRIX_KEYS.some((key) => key in query))) return { view: "network", args, query };
-  if (view === "alerts" && args.length) return { view: "incident", args, query };
-  return { view: view === "traces" ? "explore" : view, args, query };
+  return { view: parts[0] || "home", args: parts.slice(1), query: Object.fromEntries(new URLSearchParams(query)) };
 }
 
 function decode(text) {

@@ -26,13 +26,13 @@ const asking = signal(null);
 /** Since when the slider reaches back: fixed while somebody travels, so that it does not move under the hand. */
 let range = null;
 
-export const isReplaying = (query) => Boolean(query.back || query.at) || isFixed(query);
+export const isReplaying = (query) => Boolean(query.at) || isFixed(query);
 
-/** The shared time range in whole steps. Links of earlier releases name it in `back`. */
+/** The shared time range in whole steps. */
 function stepsOf(query) {
-  const key = [query.back, query.range, query.start, query.end].join();
+  const key = [query.range, query.start, query.end].join();
   if (range?.key !== key) {
-    const shared = rangeOf({ ...query, range: query.back ?? query.range });
+    const shared = rangeOf(query);
     const step = Math.min(STEP_SECONDS_MAX, Math.max(10, Math.ceil((shared.end - shared.start) / POINTS / 10) * 10));
     const whole = (time) => Math.floor(time / step) * step;
     range = { key, step, start: whole(shared.start), end: whole(Math.min(shared.end, Date.now() / 1000 - WRITTEN_AFTER_SECONDS)) };
@@ -92,7 +92,7 @@ export function TravelBar({ matrix, query }) {
       aria-valuetext=${clock(place.at * 1000)} onInput=${(event) => setQuery({ at: event.target.value })} />
     <button aria-label="one step forward" title="one step forward ( ] )" onClick=${() => move(1)}>▸</button>
     <b id="travel-time">${clock(place.at * 1000)}</b> <span class="soft">${span(Date.now() / 1000 - place.at)} ago</span>
-    <button id="travel-live" onClick=${() => setQuery({ back: "", at: "", start: "", end: "" })}>Live</button>
+    <button id="travel-live" onClick=${() => setQuery({ at: "", start: "", end: "" })}>Live</button>
     <${Told} place=${place} />
   </div>`;
 }

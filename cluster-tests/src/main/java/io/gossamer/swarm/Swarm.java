@@ -58,7 +58,7 @@ public final class Swarm implements AutoCloseable {
      * Where the daemon is, and what the swarm is like.
      *
      * @param secret of the mesh, which turns TLS on; or empty
-     * @param relays whether the members are of this version; otherwise they report as 0.2.0 does
+     * @param relays whether the members report through relays; otherwise each has its own connection
      */
     public record Settings(
             String cluster,
@@ -71,7 +71,7 @@ public final class Swarm implements AutoCloseable {
             int zones,
             String secret,
             boolean relays) {
-        /** Five zones of older members, without TLS. */
+        /** Five zones, without TLS or relays. */
         public Settings(
                 String cluster,
                 NodeId daemon,
@@ -116,9 +116,7 @@ public final class Swarm implements AutoCloseable {
         sockets = new SwarmSockets(gossip, settings.size() / ROW_RENEWAL_SECONDS, faults);
         syncServer = new SyncServer(faults);
         ClusterKey cluster = ClusterKey.of(settings.cluster(), settings.secret());
-        long capabilities = settings.relays()
-                ? Capability.all() | NodeTrait.NON_VOTER.mask()
-                : settings.secret().isEmpty() ? 0 : Capability.SECURITY.mask() | NodeTrait.NON_VOTER.mask();
+        long capabilities = Capability.all() | NodeTrait.NON_VOTER.mask();
         for (int i = 0; i < settings.size(); i++) {
             String name = "s%03d".formatted(i);
             int grpcPort = servers.isPresent() ? servers.get().open(name) : silentPort.getLocalPort();

@@ -1,6 +1,7 @@
 package io.gossamer.swarm;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.core.environment.Version;
 import io.gossamer.core.identity.NodeKeys;
 import io.gossamer.linkstate.LinkRow;
 import io.gossamer.linkstate.LinkRowSigning;
@@ -59,7 +60,7 @@ final class SwarmMember {
                 "127.0.0.1",
                 new NodePorts(port, port, 1, grpcPort, 1),
                 Map.of("rack", "r" + port % 40),
-                "0.1.0",
+                Version.get(),
                 1_700_000_000_000L,
                 Optional.empty(),
                 capabilities);

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The swarm's gRPC connections to the daemon, for summaries and the replicated state. Members of a released version have one each. With
+ * The swarm's gRPC connections to the daemon, for summaries and the replicated state. Without relays, members have one each. With
  * relays, only the relays of the daemon's own {@link RelayPlan} connect, and the hop from a member to its relay stays in this process.
  */
 @NullMarked

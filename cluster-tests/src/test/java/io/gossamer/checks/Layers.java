@@ -49,7 +49,7 @@ final class Layers {
 
     static final List<String> WIRING = names("daemon cli");
 
-    /** It holds only the released {@code SpanProcessor}, which cannot move to the package that it belongs to. */
+    /** It holds only the plug-in interface {@code SpanProcessor}, which cannot move to the package that it belongs to. */
     private static final String SPAN_PLUGINS = ROOT + ".tracing.clean";
 
     /** The top-level packages of {@code cluster-tests}, which may use everything. */

@@ -6,17 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The releases that this version must stay compatible with.
+ * The release that this version shares a mesh with.
  *
- * <p>{@code cluster-tests/previous-release} builds their distributions from git history on first use.
+ * <p>{@code cluster-tests/previous-release} builds its distribution from git history on first use.
  */
 public enum PreviousRelease {
-    V0_1("0.1.0"),
-    V0_2("0.2.0"),
-    V0_3("0.3.0"),
-    V0_4("0.4.0"),
-    V0_5("0.5.0"),
-    V0_6("0.6.0"),
     V0_7("0.7.0");
 
     private static final int NOT_IN_HISTORY = 3;
@@ -35,6 +29,11 @@ public enum PreviousRelease {
 
     /** The directory that holds the release's {@code bin} and {@code lib}. Skips the test in a shallow clone. */
     public Path home() {
+        return home(version);
+    }
+
+    /** The same for any release, which only the recorder of stored data needs. */
+    public static Path home(String version) {
         Path script = ClusterTest.checkout().resolve("cluster-tests/previous-release");
         try {
             Command.Outcome outcome =

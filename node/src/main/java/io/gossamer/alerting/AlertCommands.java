@@ -94,7 +94,7 @@ final class AlertCommands {
                 .setAfter(alert.toBuilder().setClosedBy(person))
                 .build();
         return decisions
-                .decide(stamp -> Commands.withExtendedLimits(Commands.alerts(stamp, List.of(change))))
+                .decide(stamp -> Commands.alerts(stamp, List.of(change)))
                 .thenCompose(view -> {
                     AlertRecord after = view.open().get(alert.getId());
                     if (after == null || after.hasClosedBy()) {

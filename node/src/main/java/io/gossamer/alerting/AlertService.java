@@ -3,8 +3,6 @@ package io.gossamer.alerting;
 import io.gossamer.alerting.config.NotificationConfig;
 import io.gossamer.alerting.match.LabelMatcher;
 import io.gossamer.alerting.match.Matchers;
-import io.gossamer.alerting.mute.SilenceRecords;
-import io.gossamer.control.raft.CapabilityGuard;
 import io.gossamer.control.service.Decisions;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.membership.MemberDirectory;
@@ -14,7 +12,6 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
-import io.gossamer.model.Capability;
 import io.gossamer.model.MembershipView;
 import io.gossamer.proto.AcknowledgeRequest;
 import io.gossamer.proto.AddSilenceReply;
@@ -204,14 +201,7 @@ public final class AlertService {
         Matchers matchers = SilenceMatchers.of(request);
         List<String> warnings =
                 SilenceMatchers.check(matchers, rules(), groupRuleNames.get(), replication.members(), customLabels());
-        if (request.getDelaySeconds() > 0 || SilenceRecords.asMap(matchers).isEmpty()) {
-            CapabilityGuard.refusal(
-                            Capability.ALERT_ROUTING, replication.consensus().view(), members.view())
-                    .ifPresent(reason -> {
-                        throw new CallFailure(
-                                CallFailure.Kind.CONFLICT, reason, "until then, use only LABEL=VALUE and a trailing *");
-                    });
-        }
+
         AddSilenceReply.Builder reply = describe(matchers).addAllWarnings(warnings);
         return commands.addSilence(request)
                 .thenApply(added -> reply.setSilence(added.getSilence()).build());

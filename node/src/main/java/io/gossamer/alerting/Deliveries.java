@@ -10,7 +10,6 @@ import io.gossamer.control.ControlView;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
-import io.gossamer.model.Capability;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.RaftView;
@@ -124,11 +123,8 @@ final class Deliveries {
         MembershipView members = membership.view();
         long now = context.clock().monotonicNanos();
         deputyFor = deputy.duties(parts.receivers().alertReceivers(), view, raft, members, now);
-        Dispatcher.Voters voters = new Dispatcher.Voters(
-                Capability.ALERT_ROUTING.onAllVoters(raft, members),
-                Capability.RECIPIENT_STATE.onAllVoters(raft, members),
-                deputyFor,
-                deputy.servedBy(voter -> true, raft, members));
+        Dispatcher.Voters voters = new Dispatcher.Voters(deputyFor, deputy.servedBy(voter -> true, raft, members));
+
         boolean soon = dispatcher.tick(new Dispatcher.Moment(
                 view,
                 parts.fallback(),
@@ -160,12 +156,9 @@ final class Deliveries {
                 context.config().alerting().repeatAfter(),
                 parts.receivers().routing().only(deputyFor),
                 now);
-        boolean extended = Capability.ALERT_ROUTING.onAllVoters(picture.raft(), picture.membership());
+
         for (Command command : Commands.alertsInParts(stamp(), changes)) {
-            var unused = replication
-                    .consensus()
-                    .propose((extended ? Commands.withExtendedLimits(command) : command).toByteArray())
-                    .thenRun(wakeUp);
+            var unused = replication.consensus().propose(command.toByteArray()).thenRun(wakeUp);
         }
     }
 

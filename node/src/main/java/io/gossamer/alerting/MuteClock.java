@@ -10,7 +10,6 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
-import io.gossamer.model.Capability;
 import io.gossamer.model.RaftView;
 import io.gossamer.proto.ClocksGrpc;
 import io.gossamer.proto.Command;
@@ -66,7 +65,7 @@ final class MuteClock {
     /** Called after each evaluation. */
     void check() {
         RaftView raft = replication.consensus().view();
-        if (!raft.isLeader() || !raft.quorum() || !Capability.RECIPIENT_STATE.onAllVoters(raft, membership.view())) {
+        if (!raft.isLeader() || !raft.quorum()) {
             return;
         }
         if (raft.term() != term || runningSince.isCompletedExceptionally()) {

@@ -12,7 +12,6 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.RaftView;
@@ -25,7 +24,6 @@ import io.gossamer.notify.receiver.InertNotifier;
 import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertRecord;
-import io.gossamer.proto.Command;
 import io.gossamer.proto.NodeRef;
 import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.NotificationsGrpc;
@@ -200,12 +198,7 @@ final class ReceiverService {
         for (Member voter : raft.voters().stream()
                 .flatMap(each -> membership.view().member(each.node()).stream())
                 .toList()) {
-            if (!voter.profile().supports(Capability.ALERT_ROUTING)) {
-                if (!parts.get().receivers().routing().receivers().isEmpty()) {
-                    warnings.add("Voter " + voter.name()
-                            + " does not support alerting.receivers and would not notify them as leader; upgrade it");
-                }
-            } else if (!voter.id().equals(members.self()) && voter.state().isCounted()) {
+            if (!voter.id().equals(members.self()) && voter.state().isCounted()) {
                 voters.add(members.ref(voter.id()));
             }
         }
@@ -339,12 +332,7 @@ final class ReceiverService {
                     .setExpectedRevision(alert.getRevision())
                     .setAfter(alert.toBuilder().setTestsPassed(alert.getTestsPassed() + 1))
                     .build();
-            boolean extended =
-                    Capability.ALERT_ROUTING.onAllVoters(replication.consensus().view(), membership.view());
-            var unused = replication.decisions().decide(stamp -> {
-                Command command = Commands.alerts(stamp, List.of(change));
-                return extended ? Commands.withExtendedLimits(command) : command;
-            });
+            var unused = replication.decisions().decide(stamp -> Commands.alerts(stamp, List.of(change)));
         }
     }
 }

@@ -60,17 +60,11 @@ final class SilenceMatchers {
 
     private SilenceMatchers() {}
 
-    /** Older clients split {@code node=~db.*} at the equals sign, so a map entry that begins like an operator or a quote is parsed too. */
     static Matchers of(AddSilenceRequest request) {
         try {
             List<LabelMatcher> all =
                     new ArrayList<>(Matchers.parse(request.getExpressionsList()).all());
-            request.getMatchersMap()
-                    .forEach((label, value) -> all.addAll(
-                            label.endsWith("!") || value.startsWith("~") || value.startsWith("\"")
-                                    ? Matchers.parse(List.of(label + "=" + value))
-                                            .all()
-                                    : LabelMatcher.unquoted(label, value)));
+            request.getMatchersMap().forEach((label, value) -> all.addAll(LabelMatcher.unquoted(label, value)));
             if (all.isEmpty() || all.stream().allMatch(matcher -> !matcher.isNegative() && matcher.matches(null))) {
                 throw CallFailure.invalid(
                         "this silence would silence everything",

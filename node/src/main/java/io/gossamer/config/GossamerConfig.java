@@ -27,33 +27,6 @@ public record GossamerConfig(
         Logging log,
         Debug debug,
         FeatureSettings features) {
-    /** A configuration with every feature section at its defaults. */
-    public GossamerConfig(
-            Node node,
-            Network network,
-            Membership membership,
-            Probe probe,
-            Bandwidth bandwidth,
-            History history,
-            Raft raft,
-            Alerting alerting,
-            Api api,
-            Logging log,
-            Debug debug) {
-        this(
-                node,
-                network,
-                membership,
-                probe,
-                bandwidth,
-                history,
-                raft,
-                alerting,
-                api,
-                log,
-                debug,
-                FeatureSettings.DEFAULTS);
-    }
 
     /** Returns a feature's typed configuration. */
     public <T> T section(ConfigSection<T> section) {

@@ -42,20 +42,13 @@ public final class Commands {
 
     public static Command alerts(StateStamp stamp, List<AlertChange> changes) {
         return stamped(stamp)
-                .setAlerts(AlertChanges.newBuilder().addAllChanges(changes))
+                .setAlerts(AlertChanges.newBuilder().addAllChanges(changes).setExtendedLimits(true))
                 .build();
     }
 
     /** As many commands as it takes: the log refuses one that is too large, again and again. */
     public static List<Command> alertsInParts(StateStamp stamp, List<AlertChange> changes) {
         return parts(changes).stream().map(part -> alerts(stamp, part)).toList();
-    }
-
-    /** Marks a command of alert changes for {@link ControlLimits#extended}, which every voter must support. */
-    public static Command withExtendedLimits(Command alerts) {
-        return alerts.toBuilder()
-                .setAlerts(alerts.getAlerts().toBuilder().setExtendedLimits(true))
-                .build();
     }
 
     private static <M extends MessageLite> List<List<M>> parts(List<M> messages) {

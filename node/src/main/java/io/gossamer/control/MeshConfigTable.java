@@ -2,7 +2,6 @@ package io.gossamer.control;
 
 import io.gossamer.proto.MeshConfigRecord;
 import io.gossamer.proto.MeshConfigState;
-import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** Keeps the recent versions of the mesh-wide configuration. A change that does not follow the current version has no effect. */
@@ -22,13 +21,6 @@ public final class MeshConfigTable {
     public static MeshConfigRecord current(MeshConfigState state) {
         int count = state.getVersionsCount();
         return count == 0 ? MeshConfigRecord.getDefaultInstance() : state.getVersions(count - 1);
-    }
-
-    /** Whether these versions take at least half of the history's room. */
-    public static boolean fillsHalf(List<MeshConfigRecord> versions) {
-        int bytes =
-                versions.stream().mapToInt(MeshConfigRecord::getSerializedSize).sum();
-        return 2 * versions.size() >= VERSIONS_MAX || 2 * bytes >= HISTORY_BYTES_MAX;
     }
 
     /** Replaces the document of a version other than the current one. */

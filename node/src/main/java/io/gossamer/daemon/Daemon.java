@@ -115,24 +115,16 @@ public final class Daemon {
     }
 
     private void leave(CompletableFuture<ChangeReply> reply) {
-        AtomicBoolean announced = new AtomicBoolean();
-        Runnable announce = () -> {
-            if (!announced.getAndSet(true)) {
-                membership.node().change((machine, now) -> machine.leave(now));
-            }
-        };
+
         boolean meshEnds;
         try {
-            meshEnds = consensus.prepareToLeave(announce);
+            meshEnds = consensus.prepareToLeave();
         } catch (RefusedException | InterruptedException | RuntimeException refused) {
             leaving.set(false);
-            String outcome = announced.get()
-                    ? "this node stops, but keeps its vote until you start it again: "
-                    : "this node has not left: ";
-            reply.completeExceptionally(new IllegalStateException(outcome + refused.getMessage(), refused));
-            if (announced.get()) {
-                stop();
-            }
+
+            reply.completeExceptionally(
+                    new IllegalStateException("this node has not left: " + refused.getMessage(), refused));
+
             return;
         }
         if (!ending.compareAndSet(false, true)) {
@@ -140,7 +132,7 @@ public final class Daemon {
             return;
         }
         LOG.info("leaving the mesh permanently");
-        announce.run();
+        membership.node().change((machine, now) -> machine.leave(now));
         reply.complete(Replies.changed("this node is leaving permanently; its history stays in its data directory"
                 + (meshEnds ? "" : ", and it rejoins if it is started again")));
         long announcedNanos = System.nanoTime();

@@ -19,6 +19,7 @@ import io.gossamer.core.events.EventLog;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.logging.LoggingModule;
 import io.gossamer.core.membership.MembershipModule;
+import io.gossamer.core.membership.UpgradeCheck;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Plugins;
@@ -130,6 +131,9 @@ final class Modules implements AutoCloseable {
         Clock clock = new SystemClock();
         Tally apiTally = new Tally("api");
         NodeEnvironment environment = open(NodeEnvironment.take(config, clock));
+        UpgradeCheck.run(
+                environment,
+                () -> NodeSecurity.clusterKey(config, environment.directory().path(), clock));
         Scheduler scheduler = new Scheduler(opened::push, apiTally);
         HistoryStore store = open(HistoryStore.open(environment.directory().history(), config.history(), clock));
         EventLog events = new EventLog(clock);

@@ -4,7 +4,6 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.diagnosis.sample.Sampler;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.proto.CauseSampleReply;
@@ -58,13 +57,11 @@ final class AnalysisNodes implements Sampler.Nodes {
         this.timeout = timeout;
         this.access = access;
         for (Member member : access.membership().view().members()) {
-            if (member.state() == MemberState.LEFT || !member.profile().supports(Capability.TRACE_QUERY)) {
+            if (member.state() == MemberState.LEFT) {
                 continue;
             }
             if (!member.state().isCounted()) {
                 missing.put(member.name(), member.state().name().toLowerCase(Locale.ROOT));
-            } else if (!member.profile().supports(Capability.ROOT_CAUSE)) {
-                missing.put(member.name(), "runs an older release");
             } else {
                 stores.put(member.name(), access.membership().directory().ref(member.id()));
             }

@@ -126,12 +126,14 @@ public final class EvidenceModule implements NodeModule {
                     ExportEvidenceReply.Builder reply = ExportEvidenceReply.newBuilder()
                             .addAllNodes(all.replies())
                             .addAllUnreached(all.unreached());
-                    all.older()
-                            .forEach(node ->
-                                    reply.addUnreachedBuilder().setNode(node).setReason("it runs an older release"));
+
                     // A replay must know the address of a lost host.
                     membership.view().members().stream()
                             .filter(member -> request.getNode().isEmpty()
+                                    && membership
+                                            .directory()
+                                            .find(member.name())
+                                            .isPresent()
                                     && all.replies().stream()
                                             .noneMatch(page -> page.getNode().equals(member.name())))
                             .forEach(member -> reply.addNodesBuilder()

@@ -13,7 +13,6 @@ import io.gossamer.mirror.Copy;
 import io.gossamer.mirror.CopyReads;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.mirror.Presence;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Finding;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
@@ -120,7 +119,6 @@ public final class LastMinutesModule implements NodeModule {
         lookups.entrySet().removeIf(entry -> isOutdated(view.member(entry.getKey()), entry.getValue(), now));
         Member member = view.member(node).orElse(null);
         if (member != null
-                && member.profile().supports(Capability.MIRROR)
                 && !lookups.containsKey(node)
                 && lookups.values().stream()
                                 .filter(lookup -> now - lookup.startNanos() < RETRY.toNanos())

@@ -79,11 +79,11 @@ final class PastMatrix {
                 .thenApply(unreached -> reply.addAllUnreached(unreached).build());
     }
 
-    /** Takes only the peer's own links, and only for the requested time: older versions answer with the present. */
+    /** Takes only the peer's own links, and only for the requested time. */
     private static void merge(
             MatrixReply.Builder reply, Map<String, Integer> indexes, NodeRef peer, MatrixReply answer) {
         if (!answer.getAt().equals(reply.getAt())) {
-            throw new IllegalStateException("its version does not support historical matrices, or its clock differs");
+            throw new IllegalStateException("its clock differs");
         }
         for (MatrixCell cell : answer.getCellsList()) {
             Integer from = indexes.get(idAt(answer, cell.getFrom()));

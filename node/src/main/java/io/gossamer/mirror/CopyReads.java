@@ -14,7 +14,6 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
-import io.gossamer.model.Capability;
 import io.gossamer.model.MemberState;
 import io.gossamer.proto.CopyCoverage;
 import io.gossamer.proto.CopyOrigin;
@@ -156,8 +155,7 @@ public final class CopyReads implements AutoCloseable {
                 (from, reply) -> reply.getCopiesList().forEach(copy -> all.add(new Location(from.get(0), copy)));
         add.accept(List.of(members.ref(members.self())), findHere(request));
         List<NodeRef> others = membership.view().members().stream()
-                .filter(member -> member.profile().supports(Capability.MIRROR)
-                        && !member.id().equals(members.self())
+                .filter(member -> !member.id().equals(members.self())
                         && !nodes.contains(member.id().toString()))
                 .map(member -> members.ref(member.id()))
                 .toList();

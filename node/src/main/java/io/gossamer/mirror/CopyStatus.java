@@ -1,6 +1,5 @@
 package io.gossamer.mirror;
 
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.text.Durations;
 import io.gossamer.text.Escape;
@@ -59,8 +58,7 @@ record CopyStatus(Set<String> feeds, CopySender sender, CopyHolder holder, Suppl
         return config.get().enabled()
                         && stuck
                         && lag().compareTo(MirrorLimits.REPORTED_LAG) > 0
-                        && sender.candidates().stream()
-                                .anyMatch(member -> member.profile().supports(Capability.MIRROR))
+                        && !sender.candidates().isEmpty()
                 ? List.of("This node's data has had no current copy for " + Durations.format(lag()) + obstacle()
                         + "; check the other nodes' disks and mirror.disk_max, or raise mirror.bytes_per_second_max")
                 : List.of();

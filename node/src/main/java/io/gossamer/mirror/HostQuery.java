@@ -6,7 +6,6 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.core.rpc.RpcRegistry;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
@@ -34,8 +33,8 @@ public final class HostQuery<Q extends Message, A extends Message> {
     private volatile CopyReads.Query<Q, A> copies =
             (node, request) -> CompletableFuture.completedFuture(Optional.empty());
 
-    /** The replies in no particular order, the nodes that gave none, and those whose release is too old to ask. */
-    public record Replies<A>(List<A> replies, List<Unreached> unreached, List<NodeRef> older) {}
+    /** The replies in no particular order, and the nodes that gave none. */
+    public record Replies<A>(List<A> replies, List<Unreached> unreached) {}
 
     private interface Gathering<A> {
         CompletableFuture<List<Unreached>> start(List<NodeRef> peers, BiConsumer<List<NodeRef>, A> onReply);
@@ -88,7 +87,7 @@ public final class HostQuery<Q extends Message, A extends Message> {
         Queue<A> replies = new ConcurrentLinkedQueue<>();
         Queue<Unreached> unreached = new ConcurrentLinkedQueue<>();
         List<NodeRef> peers = new ArrayList<>();
-        List<NodeRef> older = new ArrayList<>();
+
         CompletableFuture<?> own = CompletableFuture.completedFuture(true);
         for (NodeRef node : nodes) {
             Member member = view.member(NodeId.parse(node.getId())).orElse(null);
@@ -97,8 +96,11 @@ public final class HostQuery<Q extends Message, A extends Message> {
                         .handle((reply, failure) -> failure == null
                                 ? replies.add(reply)
                                 : unreached.add(membership.fanout().unreached(node, failure)));
-            } else if (member == null || !member.profile().supports(Capability.HOST_MONITORING)) {
-                older.add(node);
+            } else if (member == null) {
+                unreached.add(Unreached.newBuilder()
+                        .setNode(node)
+                        .setReason("it is not a member")
+                        .build());
             } else if (member.state().isCounted()) {
                 peers.add(node);
             } else {
@@ -123,6 +125,6 @@ public final class HostQuery<Q extends Message, A extends Message> {
                                     }
                                 })))
                         .toArray(CompletableFuture<?>[]::new)))
-                .thenApply(done -> new Replies<>(List.copyOf(replies), List.copyOf(unreached), List.copyOf(older)));
+                .thenApply(done -> new Replies<>(List.copyOf(replies), List.copyOf(unreached)));
     }
 }

@@ -62,8 +62,7 @@ public final class MergedCopy {
 
     private boolean couldHold(Member member) {
         return member.state() == MemberState.ALIVE
-                && !member.id().equals(presence.view().self())
-                && member.profile().supports(feed.needs());
+                && !member.id().equals(presence.view().self());
     }
 
     private Map<String, ByteString> deliver(CopyBatch batch, Set<NodeId> holders) {

@@ -1,7 +1,6 @@
 package io.gossamer.mirror;
 
 import com.google.protobuf.ByteString;
-import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.storage.database.StorageException;
 import java.time.Duration;
@@ -19,9 +18,6 @@ public interface MergedFeed extends Feed {
 
     /** An empty cursor means that everything is to be sent again. */
     void save(Progress progress) throws StorageException;
-
-    /** What a recipient must support. */
-    Capability needs();
 
     /** The request for a page's data. Sending it twice must do no harm. */
     Parcel<?, ?> parcel(ByteString data) throws StorageException;

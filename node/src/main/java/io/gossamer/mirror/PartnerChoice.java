@@ -3,7 +3,6 @@ package io.gossamer.mirror;
 import io.gossamer.core.identity.AtomicFile;
 import io.gossamer.core.identity.DataDirectoryException;
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.CopyBatch;
@@ -102,7 +101,6 @@ final class PartnerChoice {
                 break;
             }
             if (rank < betterThan
-                    && member.profile().supports(Capability.MIRROR)
                     && !refusedNanos.containsKey(member.id())
                     && askedByRank.merge(rank, 1, Integer::sum) <= ASKED_MAX) {
                 try {

@@ -58,7 +58,6 @@ public final class Recipients {
         failedNanos.values().removeIf(at -> now - at > MirrorLimits.RETRY_AFTER.toNanos());
         Set<String> failed = Set.copyOf(failedNanos.keySet());
         List<Member> inOrder = candidates.stream()
-                .filter(member -> member.profile().supports(parcel.needs()))
                 .sorted(Comparator.comparing(member -> !failed.isEmpty() && failed.contains(key(member, parcel))))
                 .limit((long) copies * ATTEMPTS_PER_COPY)
                 .toList();

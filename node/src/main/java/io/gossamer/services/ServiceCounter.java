@@ -172,19 +172,11 @@ final class ServiceCounter implements ShareEvidence.Counts {
         return stored.setService(id.name())
                 .setEnvironment(id.environment())
                 .setNamespace(id.namespace())
-                .setUsualCount((float) failures.usual().count())
-                .setUsualFailed((float) failures.usual().bad())
-                .setUsualStalled((float) usualStalled())
                 .addAllShares(shares.stream().map(ShareBaseline::stored).toList())
                 .setVolume(traffic.volume.stored(movedMillis))
                 .setServes(serves)
                 .setSeenUnixMillis(seenUnixMillis)
                 .setTroubledSinceUnixMillis(sinceUnixMillis);
-    }
-
-    /** In the form of release 0.4, which has one count for both shares. */
-    private double usualStalled() {
-        return stalls.usual().share() * failures.usual().count();
     }
 
     /** Whether a root span that serves nobody counts as a request. It does for a job, but a server's timers and set-up do not. */
@@ -549,7 +541,8 @@ final class ServiceCounter implements ShareEvidence.Counts {
                 .addAllUntimedSlots(slots.series(Field.UNTIMED))
                 .setUsualCount((float) failures.usual().count())
                 .setUsualFailed((float) failures.usual().bad())
-                .setUsualStalled((float) usualStalled())
+                .setUsualStalled(
+                        (float) (stalls.usual().share() * failures.usual().count()))
                 .addAllPrograms(programs)
                 .setEntry(2 * roots > served)
                 .setConsumes(2 * messages > served ? consumes : "")

@@ -15,7 +15,7 @@ import io.gossamer.mirror.MirrorModule;
 import io.gossamer.proto.IngestStatusReply;
 import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.SeriesStore;
+import io.gossamer.storage.series.SeriesStore;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceId;

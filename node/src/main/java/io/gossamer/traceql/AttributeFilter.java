@@ -21,8 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class AttributeFilter {
     private static final int LENGTH_MAX = 2_048;
     private static final int TERMS_MAX = 16;
-    private static final String ERROR = "error";
-    private static final String KIND = "span.kind";
     private static final Pattern TERM = Pattern.compile(
             "\\G(?:\"(?<quotedKey>[^\"]++)\"|(?<key>[^=!<>~]+?))"
                     + "(?:\\s*+(?<operator>!=|>=|<=|=~|!~|=(?![=>])|>|<)\\s*+(?:\"(?<quoted>[^\"]*)\"|(?<value>.*?)))?"
@@ -103,19 +101,6 @@ public final class AttributeFilter {
             filter.terms.forEach(term -> search.attribute(filter.key, term.operator, term.value));
         }
         return search;
-    }
-
-    /** The nearest condition that release 0.2.0 understands. */
-    public Map<String, String> forOlderNodes() {
-        return key.equals(KIND) ? Map.of() : Map.of(key, key.equals(ERROR) ? "" : exactValue());
-    }
-
-    private String exactValue() {
-        return terms.stream()
-                .filter(term -> term.operator.equals("="))
-                .map(Term::value)
-                .findFirst()
-                .orElse("");
     }
 
     /** Text that parses to this filter. */

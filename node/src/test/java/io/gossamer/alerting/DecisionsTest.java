@@ -7,10 +7,8 @@ import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
 import io.gossamer.control.NoteTable;
-import io.gossamer.control.raft.CapabilityGuard;
 import io.gossamer.control.service.Decisions;
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.AcknowledgeRequest;
@@ -166,7 +164,6 @@ class DecisionsTest {
         assertThat(reply.getAlerts(0).getNotesList())
                 .map(note -> note.getBy() + ": " + note.getText())
                 .containsExactly("me: rolling back", "me: done");
-        assertThat(CapabilityGuard.requiredBy(control.snapshot())).contains(Capability.INCIDENT_NOTES);
 
         control.apply(
                 ++index,

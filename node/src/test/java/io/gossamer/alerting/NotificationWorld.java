@@ -174,7 +174,7 @@ final class NotificationWorld implements Detector {
                         state.view(),
                         fallback,
                         OptionalLong.of(1),
-                        new Dispatcher.Voters(true, true, Set.of(), Set.of()),
+                        new Dispatcher.Voters(Set.of(), Set.of()),
                         time.now(now.nowNanos()),
                         now.nowNanos(),
                         now.wallUnixMillis()));

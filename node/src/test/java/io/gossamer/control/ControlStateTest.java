@@ -49,13 +49,17 @@ final class ControlStateTest {
                 .build();
     }
 
+    /** Without the extended limits, as the log of an early release holds it. */
     private static Command change(long expected, AlertRecord after) {
-        return Commands.alerts(
+        Command.Builder command = Commands.alerts(
                 at(0),
                 List.of(AlertChange.newBuilder()
                         .setExpectedRevision(expected)
                         .setAfter(after)
-                        .build()));
+                        .build()))
+                .toBuilder();
+        command.getAlertsBuilder().clearExtendedLimits();
+        return command.build();
     }
 
     private static AlertRecord queued(AlertRecord alert, String receiver, long queuedNanos) {

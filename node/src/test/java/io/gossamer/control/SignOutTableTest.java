@@ -2,8 +2,6 @@ package io.gossamer.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.control.raft.CapabilityGuard;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.Command;
 import io.gossamer.proto.SignOut;
@@ -59,7 +57,7 @@ class SignOutTableTest {
     }
 
     @Test
-    void signOutsAreInSnapshotsAndKeptFromOlderVoters() {
+    void signOutsAreInSnapshots() {
         byte[] command = Command.newBuilder()
                 .setVersion(ControlState.VERSION)
                 .setSignOuts(SignOutList.newBuilder().addSignOuts(signOut(1, 20)))
@@ -71,7 +69,5 @@ class SignOutTableTest {
         restored.restore(1, state.snapshot());
 
         assertThat(restored.signOuts()).containsExactly(signOut(1, 20));
-        assertThat(CapabilityGuard.requiredBy(command)).containsExactly(Capability.SIGN_OUTS);
-        assertThat(CapabilityGuard.requiredBy(state.snapshot())).containsExactly(Capability.SIGN_OUTS);
     }
 }

@@ -215,15 +215,15 @@ class ApiConventionsTest {
     }
 
     @Test
-    void releasedRequestsKeepTheirMeaning() {
+    void aShortNumberIsAmbiguous() {
         SearchLogsRequest logs = SearchLogsRequest.getDefaultInstance();
         HostHistoryRequest host = HostHistoryRequest.getDefaultInstance();
-        assertThat(read(logs, "start", "300", "lookback_seconds", "60")
-                        .getStart()
-                        .getSeconds())
-                .isEqualTo(300);
-        assertThat(read(host, "since", "300").getSince()).isEqualTo("300");
-        for (Runnable other : List.<Runnable>of(() -> read(logs, "since", "300"), () -> read(host, "start", "300"))) {
+
+        for (Runnable other : List.<Runnable>of(
+                () -> read(logs, "since", "300"),
+                () -> read(host, "start", "300"),
+                () -> read(logs, "start", "300"),
+                () -> read(host, "since", "300"))) {
             assertThatThrownBy(other::run)
                     .isInstanceOfSatisfying(CallFailure.class, failure -> assertThat(failure.hint())
                             .contains("300s", "@300"));

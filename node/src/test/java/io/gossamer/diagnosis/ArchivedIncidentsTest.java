@@ -116,10 +116,6 @@ class ArchivedIncidentsTest {
                 .getIncidentsList();
         assertThat(list).hasSize(4).noneMatch(each -> each.hasAlert() || each.hasCause());
         assertThat(list).map(PastIncident::getHeadline).contains(CAUSE.getHeadline());
-        assertThat(archive.page(MeshTimeline.relatedRequest("lead"), clock.wallMillis())
-                        .getIncidentsList())
-                .as("what a node that ignores the id answers")
-                .isEmpty();
     }
 
     @Test

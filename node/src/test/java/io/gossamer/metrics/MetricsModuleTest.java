@@ -13,6 +13,7 @@ import io.gossamer.proto.RemoteWriteMetadata;
 import io.gossamer.proto.RemoteWriteSeries;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.MetricSample;
+import io.gossamer.storage.trace.OldMetrics;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.telemetry.TelemetryModule;
@@ -316,8 +317,8 @@ class MetricsModuleTest {
         // Written as an earlier release did: to the trace store alone.
         TraceStore traces = node.module(TelemetryModule.class).store().orElseThrow();
         for (int age = 130; age > 0; age -= 10) {
-            traces.appendMetric(
-                    new MetricSample(Origin.of("old"), deltaCounter().build(), delta(age, 5)));
+            OldMetrics.of(traces)
+                    .append(new MetricSample(Origin.of("old"), deltaCounter().build(), delta(age, 5)));
         }
         for (int restart = 0; restart < 2; restart++) {
             stop(node);

@@ -130,10 +130,9 @@ class CopiesTest {
     }
 
     @Test
-    void aFullDiskIsFreedOfCopiesAndAnOlderReleaseIsNeverAsked() throws Exception {
+    void aFullDiskIsFreedOfCopies() throws Exception {
         Host origin = mesh.add("origin", "a");
-        Host older = mesh.add("older", "b", 0);
-        older.running = false;
+
         mesh.run(200);
         assertThat(status(origin).line()).isEqualTo("none, because no other node can hold one");
         assertThat(status(origin).problems()).isEmpty();
@@ -152,7 +151,6 @@ class CopiesTest {
         mesh.run(2);
         assertThat(held(spare, origin)).containsExactly(0);
         assertThat(status(origin).problems()).isEmpty();
-        assertThat(older.holder.all()).isEmpty();
     }
 
     @Test

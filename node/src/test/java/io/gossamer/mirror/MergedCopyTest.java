@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.gossamer.mirror.SimulatedMesh.Host;
-import io.gossamer.model.Capability;
 import io.gossamer.proto.CopyPage;
 import io.gossamer.proto.TraceCopies;
 import io.gossamer.proto.TraceExchangeGrpc;
@@ -25,7 +24,7 @@ class MergedCopyTest {
     private SimulatedMesh mesh;
     private Host origin;
     private Host partner;
-    private Host older;
+    private Host other;
     private MergedCopy copy;
 
     /** A page has one letter, and the cursor all that were sent. */
@@ -58,14 +57,8 @@ class MergedCopyTest {
         }
 
         @Override
-        public Capability needs() {
-            return Capability.TRACE_INGEST;
-        }
-
-        @Override
         public Parcel<?, ?> parcel(ByteString data) {
             return new Parcel<>(
-                    needs(),
                     TraceExchangeGrpc.getStoreTraceCopiesMethod(),
                     TraceCopies.newBuilder().setLogs(data).build());
         }
@@ -81,7 +74,8 @@ class MergedCopyTest {
         mesh = new SimulatedMesh(directory, 1, host -> List.of());
         origin = mesh.add("origin", "a");
         partner = mesh.add("partner", "a");
-        older = mesh.add("older", "b", Capability.TRACE_INGEST.mask());
+        other = mesh.add("other", "b");
+        other.config = SimulatedMesh.config(0, 0, 1L << 30);
         copy = origin.sender.merging(feed);
     }
 
@@ -104,16 +98,16 @@ class MergedCopyTest {
     }
 
     @Test
-    void anOlderReleaseStandsInForThePartnerAndOnlyALostHolderRestartsTheFeed() throws Exception {
+    void anotherNodeStandsInForThePartnerAndOnlyALostHolderRestartsTheFeed() throws Exception {
         run(1);
         feed.text = "abc";
         for (boolean reachable : List.of(false, true, false, true)) {
             partner.setReachable(reachable);
             run(20);
         }
-        assertThat(List.of(held(partner), held(older))).containsExactly("ab", "c");
+        assertThat(List.of(held(partner), held(other))).containsExactly("ab", "c");
 
-        older.kill();
+        other.kill();
         run(40);
         assertThat(held(partner)).isEqualTo("ababc");
         assertThat(feed.progress.holders()).containsExactly(partner.id);
@@ -122,13 +116,13 @@ class MergedCopyTest {
     @Test
     void refusalsAreReportedAndSkipNothing() throws Exception {
         partner.refusesParcels = true;
-        older.refusesParcels = true;
+        other.refusesParcels = true;
         run(30);
-        assertThat(copy.obstacle().orElseThrow()).contains("partner: refused", "older: refused");
+        assertThat(copy.obstacle().orElseThrow()).contains("partner: refused", "other: refused");
 
-        older.refusesParcels = false;
+        other.refusesParcels = false;
         run(1);
-        assertThat(held(older)).isEqualTo("ab");
+        assertThat(held(other)).isEqualTo("ab");
         assertThat(copy.obstacle()).isEmpty();
     }
 

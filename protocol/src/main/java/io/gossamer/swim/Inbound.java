@@ -3,7 +3,9 @@ package io.gossamer.swim;
 import io.gossamer.model.Endpoint;
 import io.gossamer.model.NodeId;
 import io.gossamer.wire.gossip.Gossip;
+import io.gossamer.wire.record.Update;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -26,6 +28,7 @@ final class Inbound {
     private final SeedCaller seeds;
     private final AntiEntropy antiEntropy;
     private final TokenBucket introductions;
+    private final ReleaseGate releases;
     private final Set<Endpoint> wrongCluster = new LinkedHashSet<>();
 
     Inbound(
@@ -47,6 +50,7 @@ final class Inbound {
         this.relays = relays;
         this.seeds = seeds;
         this.antiEntropy = antiEntropy;
+        this.releases = new ReleaseGate(state);
         this.introductions = new TokenBucket(20, 40, state.nowNanos);
     }
 
@@ -54,6 +58,9 @@ final class Inbound {
         NodeId from = gossip.sender().from();
         if (state.isSelf(from)) {
             onOwn(source, gossip);
+            return;
+        }
+        if (isTooOld(source, gossip.sender(), gossip.updates())) {
             return;
         }
         if (!admits(source, gossip.sender())) {
@@ -94,6 +101,10 @@ final class Inbound {
         } else if (gossip.kind() == Gossip.Kind.ACK) {
             seeds.onAck(state.self, gossip.number());
         }
+    }
+
+    boolean isTooOld(Endpoint source, Gossip.Sender sender, List<Update> updates) {
+        return releases.refuses(source, sender, updates);
     }
 
     /** False: of another mesh; nothing may be taken from it. */

@@ -75,6 +75,14 @@ public sealed interface MembershipEvent {
     /** Packets of another cluster or version; {@code toldByOther}: the other side refuses ours. */
     record WrongCluster(Endpoint source, boolean toldByOther) implements MembershipEvent {}
 
+    /**
+     * A process whose release is too old is sending packets. Repeated for as long as it does.
+     *
+     * @param first whether this process is reported for the first time
+     */
+    record ReleaseRefused(NodeId node, NodeProfile profile, Endpoint source, boolean first)
+            implements MembershipEvent {}
+
     /** Nobody has been heard since then although there are peers. */
     record Isolated(long sinceNanos) implements MembershipEvent {}
 

@@ -173,7 +173,10 @@ public final class Swim implements SwimInputs {
     public SyncReply onSyncRequest(long nowNanos, Endpoint source, SyncRequest request) {
         enter(nowNanos);
         boolean isOwn = state.isSelf(request.sender().from());
-        if (isOwn || !state.own.isRunning() || !inbound.admits(source, request.sender())) {
+        if (isOwn
+                || !state.own.isRunning()
+                || inbound.isTooOld(source, request.sender(), request.updates())
+                || !inbound.admits(source, request.sender())) {
             return syncServer.refuse(disseminator.sender());
         }
         List<NodeId> baseless = merger.merge(request.updates(), true);
@@ -187,7 +190,9 @@ public final class Swim implements SwimInputs {
         if (asked.isEmpty()) {
             return;
         }
-        if (state.isSelf(reply.sender().from()) || !inbound.admits(asked.get(), reply.sender())) {
+        if (state.isSelf(reply.sender().from())
+                || inbound.isTooOld(asked.get(), reply.sender(), reply.updates())
+                || !inbound.admits(asked.get(), reply.sender())) {
             antiEntropy.onFailed(exchangeId);
         } else {
             antiEntropy.onReply(exchangeId, reply);

@@ -13,4 +13,9 @@ class CapabilityTest {
                         Stream.of(NodeTrait.values()).map(NodeTrait::mask)))
                 .doesNotHaveDuplicates();
     }
+
+    @Test
+    void thePreviousReleaseFindsEveryBitThatItLooksFor() {
+        assertThat(Capability.all() & 0x3fffff).isEqualTo(0x27ffff);
+    }
 }

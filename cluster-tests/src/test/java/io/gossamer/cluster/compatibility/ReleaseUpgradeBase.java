@@ -15,16 +15,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** A mesh of three nodes that starts on a release, and whose nodes change versions. */
+/** A mesh of three nodes that starts on the previous release, and whose nodes change versions. */
 abstract class ReleaseUpgradeBase extends ClusterTest {
     static final String RESOURCE =
             "\"resource\":{\"attributes\":[{\"key\":\"service.name\",\"value\":{\"stringValue\":\"shop\"}}]}";
 
-    final Path released;
-
-    ReleaseUpgradeBase(PreviousRelease release) {
-        released = release.launcher();
-    }
+    final Path released = PreviousRelease.V0_7.launcher();
 
     List<DaemonProcess> startReleasedMesh(Map<String, String> settings) throws IOException {
         DaemonProcess n1 = mesh.add("n1", List.of(), settings);
@@ -42,15 +38,6 @@ abstract class ReleaseUpgradeBase extends ClusterTest {
         node.useLauncher(version).start();
         awaitMesh();
         assertThat(node.dataDir()).isDirectoryNotContaining("regex:.*(corrupt|quarantine).*");
-        if (!version.equals(released)) {
-            assertObserverIsOff(node);
-        }
-    }
-
-    /** A daemon that does not watch its host mentions calls only if the observer is on. */
-    static void assertObserverIsOff(DaemonProcess node) {
-        Cli.awaitOutput(node, "status", "3/3 alive");
-        assertThat(Cli.at(node, "status").text()).doesNotContainPattern("(?m)^calls ++(?!not measured;)");
     }
 
     void awaitMesh() {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.Command;
-import io.gossamer.cluster.PreviousRelease;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,17 +84,18 @@ class OwnAddressIT {
     /** The mesh knows the first node by a second address, which is neither on its default route nor on its route to the peer. */
     @Test
     void aWorkingMeshKeepsItsAddressesThroughAnUpgradeAndNewInterfaces() throws Exception {
-        String previous = PreviousRelease.V0_5.launcher().toString();
+
         try (VirtualNetwork network = new VirtualNetwork("10.88.0.")) {
             Sandbox first = network.addHost(
                     1, FUNCTIONS + "hosts; ip route add default via 10.88.0.254; device eth1 10.99.0.1/32");
             Sandbox second = network.addHost(2, FUNCTIONS + "hosts; ip route add 10.99.0.1 via 10.88.0.1");
-            Process daemon = start(first, previous, "--name n1");
+            Process daemon = start(first, Sandbox.LAUNCHER, "--name n1 --set network.advertise=10.99.0.1");
             start(second, Sandbox.LAUNCHER, "--name n2 --join 10.99.0.1");
             await(second, "members", "10.99.0.1:7401");
             awaitFile(first, "peers");
 
-            for (String change : List.of(DOCKER, "device wg0 10.100.0.1/24")) {
+            // Releases up to 0.5 did not save the address.
+            for (String change : List.of("rm -f /mnt/data/address; " + DOCKER, "device wg0 10.100.0.1/24")) {
                 daemon.destroyForcibly().waitFor();
                 run(first, change);
                 daemon = start(first, Sandbox.LAUNCHER, "--name n1");

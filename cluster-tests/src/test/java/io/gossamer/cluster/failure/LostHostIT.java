@@ -11,7 +11,6 @@ import io.gossamer.cluster.Cli;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.MeshProcesses;
-import io.gossamer.cluster.PreviousRelease;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -213,15 +212,15 @@ class LostHostIT extends ClusterTest {
 
     @Test
     @Tag("soak")
-    void anOlderReleaseAndAFullDiskArePassedOverAndSpansCanBeCopiedToo() throws Exception {
+    void aNodeWithoutRoomAndAFullDiskArePassedOverAndSpansCanBeCopiedToo() throws Exception {
         NodeClient origin = new NodeClient(
                         mesh.add("origin", List.of(), Map.of("node.zone", "a", "mirror.everything", "true"))
                                 .start())
                 .awaitReady();
         List<String> seed = List.of(origin.node().gossipAddress());
-        NodeClient older = new NodeClient(mesh.add("older", seed, Map.of("node.zone", "b"))
-                .useLauncher(PreviousRelease.V0_4.launcher())
-                .start());
+        NodeClient roomless =
+                new NodeClient(mesh.add("roomless", seed, Map.of("node.zone", "b", "mirror.disk_max", "0B"))
+                        .start());
         // Its own stores still have room above their reserve, but copies have none.
         long reserve = (origin.node().dataDir().toFile().getUsableSpace() >> 20) - 256;
         NodeClient full = new NodeClient(
@@ -232,7 +231,7 @@ class LostHostIT extends ClusterTest {
                 new NodeClient(mesh.add("spare", seed, Map.of("node.zone", "a")).start());
         mesh.awaitComplete(180);
         mesh.awaitVoters(3, 180);
-        List<NodeClient> senders = List.of(origin, older, full);
+        List<NodeClient> senders = List.of(origin, roomless, full);
         for (NodeClient node : senders) {
             node.counters(100 * senders.indexOf(node), 100, System.currentTimeMillis() - 60_000)
                     .send(1);
@@ -252,8 +251,8 @@ class LostHostIT extends ClusterTest {
                 "it is forgotten",
                 90,
                 () -> Cli.at(spare.node(), "forget origin").code() == 0);
-        Cli.awaitOutput(older.node(), "trace 00000000000000ab", "checkout");
-        awaitSum(older, "count(x_total)", 300);
+        Cli.awaitOutput(roomless.node(), "trace 00000000000000ab", "checkout");
+        awaitSum(roomless, "count(x_total)", 300);
     }
 
     @Test

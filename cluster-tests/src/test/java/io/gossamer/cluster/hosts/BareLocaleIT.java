@@ -30,7 +30,7 @@ class BareLocaleIT {
     @Test
     @Tag("soak")
     void aSecretBeyondAsciiInTheEnvironmentStillJoinsTheLastRelease() throws Exception {
-        Path released = PreviousRelease.V0_4.home();
+        Path released = PreviousRelease.V0_7.home();
         try (IsolatedHost host = new IsolatedHost("curl", "python3")) {
             run(host, """
         export GOSSAMER_NETWORK__SECRET='das Geheimnis fürs Büro'

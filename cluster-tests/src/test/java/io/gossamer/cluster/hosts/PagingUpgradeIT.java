@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two sites share one nginx with its default log format. One fails under release 0.6 and is silenced, and the other after the upgrade. */
+/** Two sites share one nginx with its default log format. One fails under release 0.7 and is silenced, and the other after the upgrade. */
 @Tag("extended")
 class PagingUpgradeIT {
     private static final String GOSSAMER = "/mnt/gossamer/bin/gossamer ";
@@ -36,7 +36,7 @@ class PagingUpgradeIT {
     @Test
     void anOpenIncidentSurvivesTheUpgradeAndDoesNotHideTheNextOutage() throws Exception {
         try (IsolatedHost host = new IsolatedHost("nginx", "curl")) {
-            host.run("mount --bind '" + PreviousRelease.V0_6.home() + "' /mnt/gossamer");
+            host.run("mount --bind '" + PreviousRelease.V0_7.home() + "' /mnt/gossamer");
             host.run(SITES);
             String carts = host.start(2002, "python3 /mnt/carts.py 8081");
             String posts = host.start(2003, "python3 /mnt/posts.py 8082");
@@ -52,7 +52,7 @@ class PagingUpgradeIT {
             host.stop(carts);
             Instant minuteLater = Instant.now().plusSeconds(60);
             Await.until(
-                    "the page of release 0.6", 120, () -> !host.pages("firing").isEmpty());
+                    "the page of release 0.7", 120, () -> !host.pages("firing").isEmpty());
             String first = ids(host, "firing").get(0);
             host.run(GOSSAMER + "alerts silence service=shop --for 1h");
             host.stop(daemon);

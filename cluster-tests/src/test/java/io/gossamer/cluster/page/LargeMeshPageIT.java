@@ -70,7 +70,7 @@ class LargeMeshPageIT extends ClusterTest {
                     return;
                 }
                 measure(browser, "#/network");
-                measure(browser, "#/?zones=eu/site-a,eu/site-b,eu/site-c,eu/site-d,eu/site-e");
+                measure(browser, "#/network?zones=eu/site-a,eu/site-b,eu/site-c,eu/site-d,eu/site-e");
                 browser.screenshot(Path.of("target/page/large.png"));
                 assertThat(browser.consoleErrors()).isEmpty();
             }

@@ -165,7 +165,7 @@ class PageIT extends ClusterTest {
     }
 
     private static void travel(Browser browser, long before) throws IOException {
-        browser.open("#/?back=15m&at=" + before);
+        browser.open("#/network?range=15m&at=" + before);
         browser.awaitText("#travel-told", "links");
         for (int step = 0; step < 4; step++) {
             browser.type(".matrix .frame", org.openqa.selenium.Keys.ARROW_RIGHT.toString());
@@ -173,10 +173,10 @@ class PageIT extends ClusterTest {
         Await.until("the square of then", 30, () -> told(browser).startsWith("n1 to n5: up"));
         assertThat(browser.text(".travel")).as("its own history went with it").contains("no response", "n5");
         browser.screenshot(PICTURES.resolve("travel-dark.png"));
-        browser.open("#/graph?back=15m&at=" + before);
+        browser.open("#/graph?range=15m&at=" + before);
         browser.awaitText("#travel-told", "links");
         browser.awaitText(".graph", "unknown, the others up");
-        browser.open("#/?back=15m&at=" + before);
+        browser.open("#/network?range=15m&at=" + before);
         browser.click("#travel-live");
         Await.until("the live matrix", 30, () -> !browser.has("#travel-time"));
         assertThat(cellFromFirstToFifth(browser)).doesNotContain(": up");
@@ -205,7 +205,7 @@ class PageIT extends ClusterTest {
         browser.click("#forget");
         browser.click("dialog button[type=submit]");
         browser.awaitText("main", "4 of 4 alive");
-        browser.open(incident.replace("#/incident/", "#/alerts/"));
+        browser.open(incident);
         browser.awaitText("#incident", "resolved");
         assertThat(browser.text("#incident")).contains("n5 is unreachable", "forgotten");
     }
@@ -237,7 +237,7 @@ class PageIT extends ClusterTest {
         List<DaemonProcess> nodes = startFive();
         try (Browser browser = new Browser(nodes.get(1).port(4))) {
             browser.scheme("light");
-            browser.open("#/?metric=p50");
+            browser.open("#/network?metric=p50");
             browser.awaitText(".metrics button[aria-pressed=true]", "RTT p50");
             browser.open("#/events?kind=link&filter=n3");
             browser.await("main select");

@@ -63,7 +63,7 @@ class ReportsPageIT extends ClusterTest {
             browser.screenshot(shots.resolve("timeline.png"));
             assertThat(browser.violations()).isEmpty();
 
-            browser.open("#/reports?since=7d");
+            browser.open("#/reports?range=7d");
             browser.awaitText("#availability", "99.000%");
             browser.screenshot(shots.resolve("reports.png"));
             assertThat(browser.violations()).isEmpty();

@@ -142,7 +142,7 @@ final class TracingUiIT {
     @Test
     @Order(1)
     void theWebUiLeadsFromSearchToSpansServicesLogsAndMetrics() throws Exception {
-        visit("/gossamer/#/traces?service=payments");
+        visit("/gossamer/#/explore?service=payments");
         browser.awaitText("#traces", "GET /buy");
         browser.await("#heat-map .cell");
         assertThat(browser.has("#traces .tag.bad")).isTrue();

@@ -239,16 +239,16 @@ class ChartIT {
     void anUpgradeFromTheLastReleaseKeepsItsDataAndADrainedNodeIsRemovedQuietly() throws Exception {
         cluster.start(2);
         cluster.load(
-                "gossamer:0.6",
+                "gossamer:0.7",
                 SystemdHost.lastPath(
-                        SystemdHost.run(ClusterTest.checkout() + "/cluster-tests/previous-release", "0.6.0")));
+                        SystemdHost.run(ClusterTest.checkout() + "/cluster-tests/previous-release", "0.7.0")));
         SystemdHost.run(
                 "sh",
                 "-ec",
-                "git -C \"$0\" archive --prefix=old/ cb51ddba:packaging/helm/gossamer | tar -xC \"$1/share\"",
+                "git -C \"$0\" archive --prefix=old/ 349229be:packaging/helm/gossamer | tar -xC \"$1/share\"",
                 ClusterTest.checkout().toString(),
                 cluster.directory().toString());
-        cluster.install("/share/old --set image=gossamer:0.6");
+        cluster.install("/share/old --set image=gossamer:0.7");
         cluster.sh("""
                 deploy cart "$serve" "$probe"
                 kubectl scale deployment cart --replicas 2

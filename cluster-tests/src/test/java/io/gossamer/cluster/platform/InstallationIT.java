@@ -63,7 +63,7 @@ class InstallationIT {
         serveWithPrivateAuthority();
 
         assertThat(host.sh("rpm -i --nodeps *.rpm")).contains("gossamer init --service");
-        assertThat(startAndRecord()).contains("Started gossamer-calls.service", "TCP and DNS packets", "--no-calls");
+        assertThat(startAndRecord("")).contains("Started gossamer-calls.service", "TCP and DNS packets", "--no-calls");
         String started = "systemctl show -P InvocationID gossamer gossamer-calls";
         String before = host.sh(started);
         assertThat(host.sh(START)).contains("Nothing changed");
@@ -85,11 +85,11 @@ class InstallationIT {
 
     @Test
     void theLastReleasesDebUpgrades() throws IOException {
-        SystemdHost.run("sh", "-ec", ReleasedDeb.V0_6.script(host.file("/old")));
+        SystemdHost.run("sh", "-ec", ReleasedDeb.V0_7.script(host.file("/old")));
         Packages.DEB.copyTo(host);
         host.control("up");
         host.sh("apt-get install -y /old/*.deb");
-        startAndRecord();
+        startAndRecord(" --no-calls");
 
         host.sh("apt-get install -y ./*.deb");
         host.removeJava();
@@ -113,13 +113,13 @@ class InstallationIT {
         SystemdHost.run(
                 "cp",
                 "-a",
-                PreviousRelease.V0_6.home().toString(),
+                PreviousRelease.V0_7.home().toString(),
                 host.file("/opt/gossamer-old").toString());
         Packages.TARBALL.copyTo(host);
         Packages.DEB.copyTo(host);
         host.control("up");
         host.sh("ln -s /opt/gossamer-old /opt/gossamer; ln -s /opt/gossamer/bin/gossamer /usr/local/bin");
-        startAndRecord();
+        startAndRecord(" --no-calls");
 
         host.sh("tar -xzf *.tar.gz -C /opt; ln -sfn /opt/gossamer-[0-9]* /opt/gossamer; systemctl restart gossamer");
         host.removeJava();
@@ -163,8 +163,8 @@ class InstallationIT {
     }
 
     /** Returns what {@code init} printed. */
-    private String startAndRecord() throws IOException {
-        String printed = host.sh(START);
+    private String startAndRecord(String options) throws IOException {
+        String printed = host.sh(START.replace("--service", "--service" + options));
         host.await(
                 120,
                 "curl -fs localhost:7405/readyz && gossamer changes add --service ledger --to 1 && echo added",

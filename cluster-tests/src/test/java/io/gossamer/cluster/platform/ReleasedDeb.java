@@ -10,39 +10,23 @@ import org.jspecify.annotations.NullMarked;
 /** The Debian package of a release, which that release's own script packs. */
 @NullMarked
 public enum ReleasedDeb {
-    /** Its configuration is a conffile. */
-    V0_4(PreviousRelease.V0_4, "7e6e3354", Packer.BUILD_DEB),
-    V0_5(PreviousRelease.V0_5, "e4f21310", Packer.BUILD_DEB),
-    /** It holds a Java runtime. */
-    V0_6(PreviousRelease.V0_6, "cb51ddba", Packer.BUILD);
+    V0_7(PreviousRelease.V0_7, "349229be");
 
-    /** The paths that a release's script needs from its commit, and the commands that leave the package in the current directory. */
-    private enum Packer {
-        BUILD_DEB("packaging", "packaging/build-deb \"$PWD\""),
+    /** What the release's script needs from its commit. */
+    private static final String PATHS = "packaging node/src/main/distribution/tools";
 
-        /** The script's other packages and its compression are left out, because they take most of its time. */
-        BUILD("packaging node/src/main/distribution/tools", """
-                sed -i '/^pack_tarball$/d; /^pack_rpm$/d; /^ln .*tar.gz/d; s/-Zgzip -z6/-Znone/' packaging/build
-                packaging/build --no-compile
-                mv node/target/packages/*.deb .""");
-
-        private final String paths;
-        private final String commands;
-
-        Packer(String paths, String commands) {
-            this.paths = paths;
-            this.commands = commands;
-        }
-    }
+    /** The script's other packages and its compression are left out, because they take most of its time. */
+    private static final String COMMANDS = """
+            sed -i '/^pack_tarball$/d; /^pack_rpm$/d; /^ln .*tar.gz/d; s/-Zgzip -z6/-Znone/' packaging/build
+            packaging/build --no-compile
+            mv node/target/packages/*.deb .""";
 
     private final PreviousRelease release;
     private final String commit;
-    private final Packer packer;
 
-    ReleasedDeb(PreviousRelease release, String commit, Packer packer) {
+    ReleasedDeb(PreviousRelease release, String commit) {
         this.release = release;
         this.commit = commit;
-        this.packer = packer;
     }
 
     /** A shell script that leaves the package in a new directory. */
@@ -63,7 +47,7 @@ public enum ReleasedDeb {
                 for part in share sbom.cdx.json THIRD-PARTY-NOTICES.txt; do cp -a "$checkout/node/target/gossamer/$part" node/target/gossamer; done
                 %s
                 mv ./*.deb "$deb"
-                """.formatted(commit, packer.paths, release.home(), packer.commands);
+                """.formatted(commit, PATHS, release.home(), COMMANDS);
         Path cache = Path.of(System.getenv().getOrDefault("CI_TOOLS", checkout + "/target"), "releases");
         Path deb = Files.createDirectories(cache).resolve("%s-%08x.deb".formatted(commit, script.hashCode()));
         SystemdHost.run("env", "checkout=" + checkout, "deb=" + deb, "flock", deb + ".lock", "sh", "-ec", script);

@@ -4,11 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.gossamer.cluster.Await;
-import io.gossamer.cluster.Cli;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.HeldWebhook;
-import io.gossamer.cluster.PreviousRelease;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertsRequest;
 import io.gossamer.proto.ApplyConfigRequest;
@@ -23,7 +21,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rule on three daemons, whose leader is killed and returns. */
@@ -119,33 +116,5 @@ class RulesIT extends ClusterTest {
         } finally {
             exporter.stop(0);
         }
-    }
-
-    @Test
-    @Tag("soak")
-    void votersOfTheLastReleaseKeepTheAlertsAndTheirOwnSections() throws Exception {
-        DaemonProcess current = mesh.add("n1", List.of(), Map.of()).start();
-        DaemonProcess old = mesh.add("n2", List.of(current.gossipAddress()), Map.of())
-                .useLauncher(PreviousRelease.V0_3.launcher())
-                .start();
-        mesh.add("n3", List.of(current.gossipAddress()), Map.of())
-                .useLauncher(PreviousRelease.V0_3.launcher())
-                .start();
-        mesh.awaitVoters(3, 120);
-        assertThat(mesh.leader()).contains(current);
-        apply(current, """
-                alerting: {repeat_after: 7h}
-                groups: [{name: watchdog, interval: 1s, rules: [{alert: Alive, expr: 'sum(up) > 0'}]}]
-                """);
-        Await.until("the alert on an old node", 60, () -> alert(old, "watchdog").isPresent());
-        assertThat(Cli.at(current, "status").text()).contains("while one of these voters leads");
-        assertThat(Cli.ok(old, "config show")).contains("7h");
-
-        current.kill();
-        Await.until("an old leader's alert", 60, () -> alert(old, "n1")
-                .filter(Alert::hasFiringAt)
-                .isPresent());
-        Thread.sleep(15_000); // A leader resolves nothing while it is young.
-        assertThat(alert(old, "watchdog")).isPresent();
     }
 }

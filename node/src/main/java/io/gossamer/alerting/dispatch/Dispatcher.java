@@ -88,12 +88,10 @@ public final class Dispatcher {
     /**
      * What the other voters mean for delivery.
      *
-     * @param supportRecipients all of them can store the state of single recipients
      * @param deputyFor receivers that the leader lacks and this node delivers to
      * @param servedByOthers receivers that another voter delivers to if this node lacks them
      */
-    public record Voters(
-            boolean supportRouting, boolean supportRecipients, Set<String> deputyFor, Set<String> servedByOthers) {}
+    public record Voters(Set<String> deputyFor, Set<String> servedByOthers) {}
 
     /**
      * The state and the time at one tick.

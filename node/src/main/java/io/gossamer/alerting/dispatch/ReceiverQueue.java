@@ -278,10 +278,8 @@ final class ReceiverQueue {
                         .count()) {
             refreshedNanos = OptionalLong.of(now.localNanos()); // this message covers everything that fires
         }
-        boolean storable = now.voters().supportRecipients()
-                || batch.duties().stream().allMatch(duty -> duty.alert().getLocal());
-        List<String> to = storable
-                        && notifier instanceof MultiRecipientNotifier several
+
+        List<String> to = notifier instanceof MultiRecipientNotifier several
                         && several.recipients().size() > 1
                 ? recipients.upToDate(several.recipients(), own)
                 : List.of(Attempt.WHOLE);
@@ -377,10 +375,8 @@ final class ReceiverQueue {
             NotificationOutcome.Builder outcome =
                     duty.outcome(sent ? NotificationState.NOTIFICATION_SENT : unsent, attempts, error).toBuilder()
                             .addAllPending(pending);
-            if (sent
-                    && !channel.immediate()
-                    && now.voters().supportRouting()
-                    && duty.record().getThread().isEmpty()) {
+            if (sent && !channel.immediate() && duty.record().getThread().isEmpty()) {
+
                 outcome.setThread(batch.message().key());
             }
             writer.write(duty, outcome.build(), now);

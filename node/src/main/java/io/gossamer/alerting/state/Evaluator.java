@@ -16,7 +16,6 @@ import io.gossamer.detect.Detection;
 import io.gossamer.detect.Detector;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
-import io.gossamer.model.Capability;
 import io.gossamer.model.RaftView;
 import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.AlertRecord;
@@ -91,6 +90,7 @@ public final class Evaluator {
             StateTime stateTime) {
         this.rules = rules;
         this.book = new AlertBook(rules, new Outbox(receivers, repeatAfter, routing));
+        book.useLimits(ControlLimits.SHIPPED.extended());
         this.receivers = Stream.concat(receivers.stream().map(Receiver::name), routing.receivers().stream())
                 .toList();
         this.stateTime = stateTime;
@@ -193,8 +193,7 @@ public final class Evaluator {
                 || !view.receivers().equals(receivers)) {
             commands.add(Commands.rules(stamp, records, receivers));
         }
-        boolean extended = Capability.ALERT_ROUTING.onAllVoters(picture.raft(), picture.membership());
-        book.useLimits(extended ? ControlLimits.SHIPPED.extended() : ControlLimits.SHIPPED);
+
         book.useCauses(rules.explain(detections));
         List<AlertChange> changes = book.step(
                 view,
@@ -202,9 +201,7 @@ public final class Evaluator {
                 (rule, key) -> judge(picture, detections, rule, key),
                 (rule, key) -> relationOf(picture, rule, key),
                 now);
-        for (Command part : Commands.alertsInParts(stamp, changes)) {
-            commands.add(extended ? Commands.withExtendedLimits(part) : part);
-        }
+        commands.addAll(Commands.alertsInParts(stamp, changes));
         boolean late = now.getStateNanos() - view.stateNanos() >= TICK_NANOS;
         if (commands.isEmpty() && late) {
             commands.add(Commands.tick(stamp));

@@ -87,10 +87,7 @@ final class TargetThresholdDetector implements Detector {
     /** Over as many probes as lose two at the limit. One failure, or one outage that is over, is not a rate of loss. */
     private OptionalDouble loss(TargetSummaryRecord summary) {
         if (summary.getRecentProbes() <= 0) {
-            // A release before 0.5 reports only its last window.
-            return summary.getSent() == 0
-                    ? OptionalDouble.empty()
-                    : OptionalDouble.of((double) summary.getLost() / summary.getSent());
+            return OptionalDouble.empty();
         }
         int probes = (int) Math.min(summary.getRecentProbes(), Math.max(PROBES_MIN, Math.ceil(2 / threshold.limit())));
         BitSet lost =

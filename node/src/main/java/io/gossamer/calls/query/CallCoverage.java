@@ -1,6 +1,5 @@
 package io.gossamer.calls.query;
 
-import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.LocalCallsReply;
 import io.gossamer.proto.QueryCoverage;
@@ -29,15 +28,11 @@ final class CallCoverage {
     static QueryCoverage.Builder of(HostQuery.Replies<LocalCallsReply> replies) {
         List<LocalCallsReply> nodes = replies.replies();
         QueryCoverage.Builder coverage = QueryCoverage.newBuilder()
-                .setAsked(nodes.size()
-                        + replies.unreached().size()
-                        + replies.older().size());
+                .setAsked(nodes.size() + replies.unreached().size());
         replies.unreached().forEach(each -> coverage.addMissingBuilder()
                 .setNode(each.getNode().getName())
                 .setReason(each.getReason()));
-        replies.older()
-                .forEach(each ->
-                        coverage.addMissingBuilder().setNode(each.getName()).setReason(CallFailure.OLDER_VERSION));
+
         Predicate<LocalCallsReply> off =
                 node -> node.getStepsCount() == 0 && !node.getObserving() && !node.getBesideAgent();
         nodes.stream()
@@ -66,7 +61,6 @@ final class CallCoverage {
         warn(
                 coverage,
                 replies.unreached().stream()
-                        .filter(each -> !each.getReason().equals(CallFailure.OLDER_VERSION))
                         .map(each -> each.getNode().getName())
                         .filter(node -> !knownMissing.contains(node))
                         .sorted()

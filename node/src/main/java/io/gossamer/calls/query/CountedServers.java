@@ -64,14 +64,6 @@ final class CountedServers {
     /** A proxy's log counts under the names of its sites, and under that of a traced back end only for the proxy's own failures. */
     private boolean isCounted(Program program) {
         return (!program.getService().isEmpty() && isTaken(program.getService()))
-                || (logsRequests(program) && nodesWithRequests.contains(program.getNode()));
-    }
-
-    /** Release 0.6 does not set the flag, but lists the files. */
-    private static boolean logsRequests(Program program) {
-        return program.getLogsRequests()
-                || (program.getLogsList().stream().anyMatch(file -> file.indexOf("access", file.lastIndexOf('/')) >= 0)
-                        && program.getBlindSpotsList().stream()
-                                .allMatch(spot -> spot.getKind().equals("no_durations")));
+                || (program.getLogsRequests() && nodesWithRequests.contains(program.getNode()));
     }
 }

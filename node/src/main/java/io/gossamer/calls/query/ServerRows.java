@@ -60,7 +60,7 @@ final class ServerRows {
                                     server -> pair.setCallee(server.getName()).setCalleeNode(server.getNode()))));
             named.add(copy.build());
         }
-        return new ServerRows(new HostQuery.Replies<>(named, replies.unreached(), replies.older()));
+        return new ServerRows(new HostQuery.Replies<>(named, replies.unreached()));
     }
 
     /** Lists each server that is not counted yet. If some of its name are, the others are listed by host. */

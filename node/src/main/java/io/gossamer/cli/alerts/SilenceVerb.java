@@ -1,7 +1,6 @@
 package io.gossamer.cli.alerts;
 
 import io.gossamer.alerting.match.Matchers;
-import io.gossamer.alerting.mute.SilenceRecords;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.cli.command.DurationConverter;
@@ -89,16 +88,10 @@ public final class SilenceVerb extends ChangeVerb<AddSilenceReply> {
         }
     }
 
-    /** Simple matchers go into the map, which older daemons understand too. */
     private AddSilenceRequest.Builder withMatchers() {
         try {
             Matchers matchers = Matchers.parse(labels).requireSatisfiable();
-            AddSilenceRequest.Builder request = AddSilenceRequest.newBuilder();
-            return SilenceRecords.asMap(matchers)
-                    .filter(map ->
-                            map.values().stream().noneMatch(value -> value.startsWith("~") || value.startsWith("\"")))
-                    .map(request::putAllMatchers)
-                    .orElseGet(() -> request.addAllExpressions(matchers.texts()));
+            return AddSilenceRequest.newBuilder().addAllExpressions(matchers.texts());
         } catch (IllegalArgumentException wrong) {
             throw new CommandException(ExitCode.USAGE, wrong.getMessage(), wrong);
         }

@@ -14,7 +14,7 @@ import io.gossamer.proto.PromQlGrpc;
 import io.gossamer.proto.TraceBackupPage;
 import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.storage.archive.BackupFile;
-import io.gossamer.storage.internal.series.SeriesStore;
+import io.gossamer.storage.series.SeriesStore;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

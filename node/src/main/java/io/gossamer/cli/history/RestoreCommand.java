@@ -13,7 +13,7 @@ import io.gossamer.proto.PromQlGrpc;
 import io.gossamer.proto.TraceBackupPage;
 import io.gossamer.proto.TraceIngestGrpc;
 import io.gossamer.storage.archive.BackupFile;
-import io.gossamer.storage.internal.series.SeriesStore;
+import io.gossamer.storage.series.SeriesStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;

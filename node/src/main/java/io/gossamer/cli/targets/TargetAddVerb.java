@@ -6,8 +6,6 @@ import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.OptionRange;
 import io.gossamer.proto.AddTargetReply;
 import io.gossamer.proto.AddTargetRequest;
-import io.gossamer.proto.ApplyTargetsRequest;
-import io.gossamer.proto.TargetAdminGrpc;
 import io.gossamer.proto.TargetStatus;
 import io.gossamer.text.Escape;
 import java.time.Duration;
@@ -78,12 +76,7 @@ public final class TargetAddVerb extends ChangeVerb<AddTargetReply> {
                 .putAllLabels(labels)
                 .setBy(author(by))
                 .build();
-        if (request.hasOptions() || !labels.isEmpty()) {
-            // An older daemon would silently ignore these fields, but it rejects this call.
-            mesh.call(
-                    TargetAdminGrpc.getApplyTargetsMethod(),
-                    ApplyTargetsRequest.newBuilder().setDryRun(true).build());
-        }
+
         return mesh.ask(stub -> stub.addTarget(request));
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
 final class LinkedTracesTable {
     private LinkedTracesTable() {}
 
-    /** A failure, as from a daemon of release 0.2.0, becomes a warning, since the waterfall is still worth printing. */
+    /** A failure becomes a warning, since the waterfall is still worth printing. */
     static LinkedTracesReply fetch(MeshClient mesh, String id) {
         try {
             return mesh.call(

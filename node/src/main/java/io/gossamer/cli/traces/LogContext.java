@@ -20,14 +20,14 @@ final class LogContext {
     private final Set<String> hits = new HashSet<>();
     private final Map<String, Integer> groupById = new HashMap<>();
 
-    /** Returns the groups one after the other, newest first. A hit from an older release has no id, and stands alone. */
+    /** Returns the groups one after the other, newest first. */
     SearchLogsReply expand(SearchLogsReply found, Function<String, List<AppLog>> around) {
         hits.clear();
         groupById.clear();
         Map<Integer, Set<AppLog>> groups = new TreeMap<>();
         for (AppLog hit : found.getLogsList()) {
             hits.add(hit.getId());
-            List<AppLog> logs = hit.getId().isEmpty() ? List.of() : around.apply(hit.getId());
+            List<AppLog> logs = around.apply(hit.getId());
             int group = logs.stream()
                     .map(AppLog::getId)
                     .filter(groupById::containsKey)

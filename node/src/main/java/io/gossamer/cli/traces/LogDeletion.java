@@ -65,7 +65,7 @@ record LogDeletion(MeshClient mesh, Duration timeout) {
                                 naming(erasing, "the lines are still being removed from the disks of "),
                                 naming(
                                         reply.getUnreachedNodesList(),
-                                        "these nodes delete their lines when they return or are upgraded: "))
+                                        "these nodes delete their lines when they return: "))
                         .toList();
             }
             Thread.sleep(POLL_MILLIS);

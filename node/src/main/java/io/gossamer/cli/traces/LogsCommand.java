@@ -300,13 +300,11 @@ public final class LogsCommand extends QueryCommand<Message> {
             OptionRange.check("--new", newAgainst, "1s", "365d");
             request.setNewAgainstSeconds(newAgainst.toMillis() / 1e3);
         }
-        SummarizeLogsReply reply = query(
+        return query(
                 mesh,
                 TraceQueryGrpc.getSummarizeLogsMethod(),
                 request.setLimit(limitOr(50)).build(),
                 SummarizeLogsReply::getCoverage);
-        requireSupport(reply.hasLogql() || (query.isEmpty() && newAgainst == null), "use --query or --new");
-        return reply;
     }
 
     private SearchLogsReply fetchArrivals(MeshClient mesh, SearchLogsRequest.Builder request) {
@@ -332,20 +330,7 @@ public final class LogsCommand extends QueryCommand<Message> {
     }
 
     private SearchLogsReply search(MeshClient mesh, SearchLogsRequest.Builder request) {
-        SearchLogsReply reply =
-                query(mesh, TraceQueryGrpc.getSearchLogsMethod(), request.build(), SearchLogsReply::getCoverage);
-        requireSupport(request.getAttributes().isBlank() || reply.hasAttributes(), "filter logs by attribute");
-        requireSupport(
-                reply.hasLogql() || (query.isEmpty() && !follow && contextLines == 0),
-                "use --query, --follow or --context");
-        return reply;
-    }
-
-    private static void requireSupport(boolean supported, String feature) {
-        if (!supported) {
-            throw new CommandException(
-                    ExitCode.USAGE, "this daemon's release cannot " + feature + "; upgrade it or ask another node");
-        }
+        return query(mesh, TraceQueryGrpc.getSearchLogsMethod(), request.build(), SearchLogsReply::getCoverage);
     }
 
     @Override

@@ -115,13 +115,13 @@ public final class ServicesCommand extends QueryCommand<Message> {
                     TraceQueryGrpc.getServiceDependenciesMethod(),
                     request.build(),
                     ServiceDependenciesReply::getCoverage);
-            checkFiltered(reply.getDependenciesCount(), reply.hasFilterValues());
+
             noteEstimate(reply.getEstimate());
             return reply;
         }
         ServiceStatsReply reply =
                 query(mesh, TraceQueryGrpc.getServiceStatsMethod(), request.build(), ServiceStatsReply::getCoverage);
-        checkFiltered(rows(reply).size(), reply.hasFilterValues());
+
         if (service.isEmpty() && printsTable() && !logsChecked) {
             logsChecked = true;
             noteUnreadableLogs(mesh);
@@ -148,13 +148,6 @@ public final class ServicesCommand extends QueryCommand<Message> {
         if (!names.isEmpty()) {
             warn("sites may be unwatched, because logs of " + Escape.truncate(names, 100)
                     + " cannot be read; see `gossamer programs`");
-        }
-    }
-
-    /** A daemon of release 0.2.0 ignores the filters, and its reply has no filter values. */
-    private void checkFiltered(int rows, boolean hasFilterValues) {
-        if (isFiltered() && rows > 0 && !hasFilterValues) {
-            throw new CommandException(ExitCode.USAGE, "this daemon cannot filter services; upgrade it or ask another");
         }
     }
 

@@ -20,22 +20,7 @@ import java.util.Set;
 public final class CapabilityGuard {
     private record Fields(int first, int last, Capability capability) {}
 
-    private static final List<Fields> FIELDS = List.of(
-            new Fields(40, 49, Capability.ALERT_ROUTING),
-            new Fields(50, 59, Capability.SECURITY),
-            new Fields(60, 79, Capability.TARGET_OPTIONS),
-            new Fields(80, 89, Capability.ANALYSIS),
-            new Fields(90, 99, Capability.REPORTS),
-            new Fields(100, 109, Capability.TRACE_INGEST),
-            new Fields(110, 119, Capability.TRACE_QUERY),
-            new Fields(120, 124, Capability.MESH_CONFIG),
-            new Fields(125, 129, Capability.RECIPIENT_STATE),
-            new Fields(135, 139, Capability.REFRESH_TOKENS),
-            new Fields(155, 159, Capability.SIGN_OUTS),
-            new Fields(160, 169, Capability.RELAY),
-            new Fields(190, 194, Capability.INCIDENT_NOTES),
-            new Fields(200, 204, Capability.LOG_DELETION),
-            new Fields(210, 214, Capability.CONFIG_REDACTION));
+    private static final List<Fields> FIELDS = List.of(new Fields(210, 214, Capability.CONFIG_REDACTION));
 
     private CapabilityGuard() {}
 

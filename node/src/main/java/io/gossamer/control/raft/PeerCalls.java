@@ -60,7 +60,6 @@ public final class PeerCalls {
         return call(to, PREPARE_MILLIS, (stub, reply) -> stub.prepareVoter(request, reply));
     }
 
-    /** Fails with UNIMPLEMENTED on releases before 0.5. */
     public CompletableFuture<CheckVoteReply> checkVote(NodeId to, CheckVoteRequest request) {
         return call(to, QUICK_MILLIS, (stub, reply) -> stub.checkVote(request, reply));
     }

@@ -13,7 +13,6 @@ import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.Rpc;
 import io.gossamer.core.rpc.RpcRegistry;
-import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.AuditEntry;
@@ -149,8 +148,7 @@ final class AuditService {
                 && membership
                         .view()
                         .member(node)
-                        .filter(member ->
-                                member.state().isCounted() && member.profile().supports(Capability.SECURITY))
+                        .filter(member -> member.state().isCounted())
                         .isPresent();
     }
 

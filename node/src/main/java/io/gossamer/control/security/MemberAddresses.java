@@ -1,6 +1,5 @@
 package io.gossamer.control.security;
 
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
@@ -30,7 +29,7 @@ final class MemberAddresses {
     private final Map<Long, String> gossipSources = new ConcurrentHashMap<>();
     private final Map<Long, String> callSources = new ConcurrentHashMap<>();
     private final Set<InetAddress> all = new HashSet<>();
-    private final Set<InetAddress> legacy = new HashSet<>();
+
     private volatile List<RaftView.Voter> voters = List.of();
     private long builtNanos;
     private long builtVersion = -1;
@@ -64,46 +63,37 @@ final class MemberAddresses {
         sources.put(sender, host);
     }
 
-    boolean isMember(InetAddress source) {
-        return contains(all, source);
-    }
-
-    /** Whether the address belongs to a member that is too old to prove its identity. */
-    boolean isLegacyMember(InetAddress source) {
-        return contains(legacy, source);
-    }
-
-    private synchronized boolean contains(Set<InetAddress> known, InetAddress source) {
+    synchronized boolean isMember(InetAddress source) {
         MembershipView view = views.get();
         long age = clock.monotonicNanos() - builtNanos;
-        if (known.contains(canonical(source))
+        if (all.contains(canonical(source))
                 ? age > KNOWN_REFRESH_NANOS
                 : (age > UNKNOWN_REFRESH_NANOS || view.version() != builtVersion)) {
             rebuild(view);
         }
-        return known.contains(canonical(source))
-                || (!known.isEmpty() && configured.get().stream().anyMatch(range -> range.contains(source)));
+        return all.contains(canonical(source))
+                || (!all.isEmpty() && configured.get().stream().anyMatch(range -> range.contains(source)));
     }
 
     private void rebuild(MembershipView view) {
         all.clear();
-        legacy.clear();
+
         for (Member member : view.members()) {
-            Set<InetAddress> into = member.profile().supports(Capability.SECURITY) ? all : legacy;
-            add(into, member.profile().host());
-            add(into, gossipSources.getOrDefault(member.id().high(), ""));
-            add(into, callSources.getOrDefault(member.id().high(), ""));
+
+            add(member.profile().host());
+            add(gossipSources.getOrDefault(member.id().high(), ""));
+            add(callSources.getOrDefault(member.id().high(), ""));
         }
-        voters.forEach(voter -> add(all, voter.address().replaceFirst(":\\d+$", "")));
-        all.addAll(legacy);
+        voters.forEach(voter -> add(voter.address().replaceFirst(":\\d+$", "")));
+
         builtNanos = clock.monotonicNanos();
         builtVersion = view.version();
     }
 
-    private static void add(Set<InetAddress> into, String host) {
+    private void add(String host) {
         Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(host))
                 .map(MemberAddresses::canonical)
-                .ifPresent(into::add);
+                .ifPresent(all::add);
     }
 
     private static InetAddress canonical(InetAddress address) {

@@ -2,13 +2,17 @@ package io.gossamer.control.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.environment.StartupException;
 import io.gossamer.core.identity.NodeKeys;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.tls.RaftSecurity;
+import io.gossamer.time.Clock;
+import io.gossamer.wire.gossip.ClusterKey;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,12 +50,29 @@ public final class NodeSecurity {
         addresses = new MemberAddresses(
                 membership::view, () -> SecurityConfig.of(context.config()).peerSources(), context.clock());
         transport = new PeerTransport(
-                context, membership::view, store, replica, addresses, certificates.map(Certificates::tls));
+                context,
+                membership::view,
+                membership.refused()::contains,
+                replica,
+                addresses,
+                certificates.map(Certificates::tls));
         membership.channels().use(transport);
         membership.node().envelope().filter((sender, source) -> {
             addresses.onGossip(sender, source.host());
             return !replica.isEvictedSender(sender);
         });
+    }
+
+    /** The key of gossip, also after a rotation. Changes no file. */
+    public static ClusterKey clusterKey(GossamerConfig config, Path dataDirectory, Clock clock)
+            throws StartupException {
+        try {
+            Keyring keyring = new Keyring(
+                    new SecurityStore(dataDirectory), config.network().secret(), clock);
+            return ClusterKey.of(config.network().cluster(), keyring.secrets().get(0));
+        } catch (IOException unusable) {
+            throw new StartupException(unusable);
+        }
     }
 
     public RaftSecurity raft() {
@@ -82,8 +103,8 @@ public final class NodeSecurity {
         if (!transport.isEnforced()) {
             throw new CallFailure(
                     CallFailure.Kind.CONFLICT,
-                    "peer TLS is not enforced yet",
-                    "`gossamer security` shows what it is waiting for");
+                    "peer TLS is not enforced",
+                    "set network.secret, and do not set tls.peer.mode to optional");
         }
     }
 }

@@ -8,21 +8,18 @@ import io.gossamer.core.tls.IdentityProof;
 import io.gossamer.core.tls.NodeTls;
 import io.gossamer.core.tls.RaftSecurity;
 import io.gossamer.core.tls.TlsNames;
-import io.gossamer.model.Capability;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
-import io.gossamer.proto.PeerTlsStage;
-import io.gossamer.proto.PeerTransportReply;
 import io.grpc.Metadata;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,12 +33,10 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
     private static final long LOG_PERIOD_NANOS = Duration.ofMinutes(1).toNanos();
 
     private final Map<String, NodeId> verifiedProofs = new ConcurrentHashMap<>();
-    private final boolean firstStart;
-    private volatile Optional<Boolean> raftTls = Optional.empty();
     private volatile long nextLogNanos;
     private final NodeContext context;
     private final Supplier<MembershipView> views;
-    private final SecurityStore store;
+    private final Predicate<NodeId> refused;
     private final SecurityReplica replica;
     private final MemberAddresses addresses;
     private final Optional<NodeTls> tls;
@@ -49,42 +44,23 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
     PeerTransport(
             NodeContext context,
             Supplier<MembershipView> views,
-            SecurityStore store,
+            Predicate<NodeId> refused,
             SecurityReplica replica,
             MemberAddresses addresses,
             Optional<NodeTls> tls) {
         this.context = context;
         this.views = views;
-        this.store = store;
+        this.refused = refused;
+
         this.replica = replica;
         this.addresses = addresses;
         this.tls = tls;
-        firstStart = !Files.exists(context.environment().directory().raft());
+
         nextLogNanos = context.clock().monotonicNanos();
     }
 
-    PeerMode mode() {
-        return SecurityConfig.of(context.config()).peerMode();
-    }
-
-    PeerTlsStage stage() {
-        if (tls.isEmpty()) {
-            return PeerTlsStage.PEER_TLS_MIXED;
-        }
-        return mode() == PeerMode.REQUIRED
-                ? PeerTlsStage.PEER_TLS_ENFORCED
-                : store.get().getStage();
-    }
-
     boolean isEnforced() {
-        return stage() == PeerTlsStage.PEER_TLS_ENFORCED;
-    }
-
-    PeerTransportReply report() {
-        return PeerTransportReply.newBuilder()
-                .setRaftPlaintext(!raftTls.orElse(true))
-                .setRollingBack(mode() == PeerMode.OPTIONAL && !isEnforced())
-                .build();
+        return tls.isPresent() && SecurityConfig.of(context.config()).peerMode() != PeerMode.OPTIONAL;
     }
 
     @Override
@@ -92,31 +68,14 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
         return tls;
     }
 
-    /** A new node starts Raft only once it knows the mesh, so it need not begin in plaintext. */
-    @Override
-    public boolean dialsTls() {
-        return stage() != PeerTlsStage.PEER_TLS_MIXED
-                || (tls.isPresent()
-                        && firstStart
-                        && mode() == PeerMode.AUTO
-                        && Capability.SECURITY.onAllMembers(views.get()));
-    }
-
-    @Override
-    public void onRaftTransport(Optional<Boolean> usesTls) {
-        raftTls = usesTls;
-    }
-
-    /** The stage as users see it: it is mixed only once an older voter could be reached. */
-    PeerTlsStage effectiveStage() {
-        return stage() == PeerTlsStage.PEER_TLS_MIXED && raftTls.orElse(false)
-                ? PeerTlsStage.PEER_TLS_SWITCHING
-                : stage();
-    }
-
     @Override
     public boolean isEvicted(NodeId node) {
         return replica.evicted().contains(node);
+    }
+
+    @Override
+    public boolean isRefused(NodeId node) {
+        return refused.test(node);
     }
 
     @Override
@@ -131,12 +90,7 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
 
     @Override
     public Optional<NodeTls.Material> credentials(NodeId peer) {
-        return tls.filter(present -> isEnforced()
-                        || views.get()
-                                .member(peer)
-                                .filter(member -> member.profile().supports(Capability.SECURITY))
-                                .isPresent())
-                .map(NodeTls::material);
+        return tls.map(NodeTls::material);
     }
 
     @Override
@@ -153,10 +107,10 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
 
     /** The node that the caller's certificate identifies. */
     Optional<NodeId> certified(Caller caller) {
-        return tls.flatMap(own -> caller.tls().flatMap(own::peer));
+        return tls.flatMap(own -> caller.tls().flatMap(own::peer)).filter(node -> !isRefused(node));
     }
 
-    /** Whether a caller without a certificate is a member: by its signature, or by its address if it is too old to sign. */
+    /** Whether a caller without a certificate has signed its call as a member. */
     boolean acceptsPlaintext(Caller caller) {
         if (caller.tls().isPresent()
                 || caller.isForwarded()
@@ -167,11 +121,10 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
             return loggedIfRefused(false, source.getAddress());
         }
         Optional<String> proof = caller.header(PROOF_HEADER.name());
-        if (proof.isEmpty()) {
-            return loggedIfRefused(addresses.isLegacyMember(source.getAddress()), source.getAddress());
-        }
-        Optional<NodeId> member = signer(proof.get())
-                .filter(node -> !isEvicted(node) && views.get().member(node).isPresent());
+        Optional<NodeId> member = proof.flatMap(this::signer)
+                .filter(node -> !isEvicted(node)
+                        && !isRefused(node)
+                        && views.get().member(node).isPresent());
         member.ifPresent(node -> addresses.onSignedCall(node, source.getAddress()));
         return member.isPresent();
     }

@@ -94,7 +94,7 @@ public record SecurityConfig(
                     "tls.peer.mode",
                     Scalars.word(List.of("auto", "required", "optional")),
                     "auto",
-                    "auto: refuse plaintext peers once all members support TLS; required: always; optional: never (for a rollback).")
+                    "auto: refuse plaintext peers if there is a secret; required: the same, and do not start without one; optional: accept them.")
             .reloadable();
     private static final ConfigKey<Path> PEER_CA =
             file("tls.peer.ca_file", "PEM certificates of your own CA for peers.");

@@ -13,7 +13,6 @@ import io.gossamer.core.scheduler.Scheduler;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.AuditEntry;
 import io.gossamer.proto.SecurityGrpc;
-import io.gossamer.proto.SecurityPeerGrpc;
 import io.gossamer.wire.gossip.ClusterKey;
 import io.gossamer.wire.stamp.StampTrust;
 import java.io.IOException;
@@ -24,7 +23,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Access control, tokens, sign-in, the switch to TLS, rotation, eviction and the audit log. */
+/** Access control, tokens, sign-in,  rotation, eviction and the audit log. */
 public final class SecurityModule implements NodeModule {
     private static final Logger LOG = LoggerFactory.getLogger(SecurityModule.class);
     private static final Duration PERIOD = Duration.ofSeconds(2);
@@ -45,7 +44,7 @@ public final class SecurityModule implements NodeModule {
     private final EvictionService evictions;
     private final AuditService audit;
     private final SecurityStatus status;
-    private final TlsRollout rollout;
+
     private volatile List<String> saveProblems = List.of();
 
     /** {@code probes} is given the probe keys now and whenever they change. */
@@ -64,19 +63,16 @@ public final class SecurityModule implements NodeModule {
         this.signOuts = new SignOuts(security.store, context.clock()::wallMillis);
         Seal seal = new Seal(security::sharedKeys);
         this.cookies = new Sessions(
-                seal,
-                () -> SignInConfig.of(context.config()).singleSignOn(),
-                signOuts,
-                new LegacySessions(context.dataDirectory()),
-                context.clock()::wallMillis);
+                seal, () -> SignInConfig.of(context.config()).singleSignOn(), signOuts, context.clock()::wallMillis);
+
         this.authenticator = new Authenticator(context, membership, security, cookies);
         this.log = new SecurityLog(replication, security.replica, signOuts, this::onReplicaChanged);
         this.evictions = new EvictionService(membership, replication, security, log);
         this.audit = new AuditService(context, membership, replication, tally);
         this.sessions = new SessionService(context, security, authenticator, cookies, this::enforceSoon);
         this.singleSignOn = new SingleSignOnService(context, seal, cookies, sessions, audit, tally);
-        this.status = new SecurityStatus(context, membership, security);
-        this.rollout = new TlsRollout(context.clock(), membership, replication, security.transport, security.store);
+        this.status = new SecurityStatus(context, security);
+
         installDatagramKeys();
     }
 
@@ -100,10 +96,7 @@ public final class SecurityModule implements NodeModule {
         audit.register(registry);
         rpcs.async(SecurityGrpc.getEvictMethod(), Permission.ADMIN, evictions::evict);
         rpcs.unary(SecurityGrpc.getSecurityStatusMethod(), Permission.READ, (request, caller) -> status.reply());
-        rpcs.unary(
-                SecurityPeerGrpc.getGetPeerTransportMethod(),
-                Permission.PEER,
-                (request, caller) -> security.transport.report());
+
         registry.metrics().add(tally);
         registry.addProblems(status::problems);
         registry.addProblems(() -> saveProblems);
@@ -181,9 +174,7 @@ public final class SecurityModule implements NodeModule {
         try {
             security.replica.save();
             signOuts.save();
-            if (security.certificates.isPresent()) {
-                rollout.tick();
-            }
+
             saveProblems = List.of();
         } catch (IOException unwritable) {
             saveProblems = List.of("Failed to save the security state; retrying: " + unwritable.getMessage());

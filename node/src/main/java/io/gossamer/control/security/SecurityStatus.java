@@ -1,25 +1,22 @@
 package io.gossamer.control.security;
 
-import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
-import io.gossamer.model.Capability;
 import io.gossamer.proto.EvictionRecord;
 import io.gossamer.proto.SecurityReply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** Reports what is protected. Warnings describe a working but exposed node; problems describe a fault and affect the status verdict. */
 final class SecurityStatus {
     private static final int NAMES_SHOWN = 10;
 
     private final NodeContext context;
-    private final MembershipModule membership;
+
     private final NodeSecurity security;
 
-    SecurityStatus(NodeContext context, MembershipModule membership, NodeSecurity security) {
+    SecurityStatus(NodeContext context, NodeSecurity security) {
         this.context = context;
-        this.membership = membership;
+
         this.security = security;
     }
 
@@ -41,7 +38,7 @@ final class SecurityStatus {
         if (security.certificates.isEmpty()) {
             return "off";
         }
-        return TlsRollout.label(security.transport.effectiveStage());
+        return security.transport.isEnforced() ? "enforced" : "mixed";
     }
 
     List<String> warnings() {
@@ -54,7 +51,7 @@ final class SecurityStatus {
             return warnings;
         }
         if (!security.transport.isEnforced()) {
-            warnings.add("plaintext peers are still accepted; " + whyNotEnforced());
+            warnings.add("plaintext peers are still accepted; tls.peer.mode is optional");
         }
         if (secrets.size() > 1) {
             warnings.add("a secret rotation is unfinished; run `gossamer secret rotate` again with the same file");
@@ -71,22 +68,6 @@ final class SecurityStatus {
         return warnings;
     }
 
-    private String whyNotEnforced() {
-        if (security.transport.mode() == SecurityConfig.PeerMode.OPTIONAL) {
-            return "tls.peer.mode is optional";
-        }
-        return outdatedMembers()
-                .map(names -> "upgrade or forget " + names)
-                .orElse("TLS is enforced once every voter has switched");
-    }
-
-    private Optional<String> outdatedMembers() {
-        return Capability.SECURITY.membersLacking(membership.view()).stream()
-                .sorted()
-                .limit(NAMES_SHOWN)
-                .reduce((a, b) -> a + ", " + b);
-    }
-
     List<String> problems() {
         List<String> problems = new ArrayList<>(
                 security.certificates.map(Certificates::problems).orElse(List.of()));
@@ -94,11 +75,7 @@ final class SecurityStatus {
             problems.add(
                     "this node was evicted; to rejoin, stop it, run `gossamer identity reset` and configure the current secret");
         }
-        if (security.transport.isEnforced()) {
-            outdatedMembers()
-                    .ifPresent(names -> problems.add("members without TLS support are refused: upgrade " + names
-                            + ", or set tls.peer.mode: optional on every node"));
-        }
+
         return problems;
     }
 }

@@ -32,24 +32,20 @@ final class Sessions {
     private final Seal seal;
     private final Supplier<Optional<SingleSignOn>> singleSignOn;
     private final SignOuts signOuts;
-    private final LegacySessions legacy;
+
     private final LongSupplier wallMillis;
 
-    Sessions(
-            Seal seal,
-            Supplier<Optional<SingleSignOn>> singleSignOn,
-            SignOuts signOuts,
-            LegacySessions legacy,
-            LongSupplier wallMillis) {
+    Sessions(Seal seal, Supplier<Optional<SingleSignOn>> singleSignOn, SignOuts signOuts, LongSupplier wallMillis) {
+
         this.seal = seal;
         this.singleSignOn = singleSignOn;
         this.signOuts = signOuts;
-        this.legacy = legacy;
+
         this.wallMillis = wallMillis;
     }
 
     static boolean isCookie(String text) {
-        return text.startsWith(OF_TOKEN) || text.startsWith(OF_PERSON) || text.startsWith(LegacySessions.PREFIX);
+        return text.startsWith(OF_TOKEN) || text.startsWith(OF_PERSON);
     }
 
     /** The session holds the token, so it ends with it, and knowing the mesh secret is not enough to forge one. */
@@ -126,7 +122,7 @@ final class Sessions {
                     .filter(session -> wallMillis.getAsLong() - session.getOpenedUnixMillis()
                             < settings.sessionLifetime().toMillis()));
         }
-        return legacy.find(cookie);
+        return Optional.empty();
     }
 
     /** Blocks on the disk. The session has ended even if this throws. */

@@ -2,12 +2,10 @@ package io.gossamer.core.logging;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
 import io.gossamer.config.GossamerConfig;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
 
 /** Sets levels of the running log. */
@@ -21,12 +19,9 @@ public final class LogLevels {
     public static synchronized void apply(GossamerConfig.Logging logging) {
         BEFORE.forEach((logger, level) -> logger.setLevel(level.orElse(null)));
         BEFORE.clear();
-        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            MovedLoggers.adoptSettings(context);
-        }
+
         set("", logging.level());
-        // Sorted, so that a subpackage's level wins over its former parent's.
-        new TreeMap<>(logging.levels()).forEach(LogLevels::set);
+        logging.levels().forEach(LogLevels::set);
     }
 
     /** An empty name is the root. Throws IllegalArgumentException on a level that there is not. */
@@ -35,11 +30,9 @@ public final class LogLevels {
         if (parsed == null) {
             throw new IllegalArgumentException("'" + level + "' is not a log level: ERROR, WARN, INFO, DEBUG or TRACE");
         }
-        for (String name : MovedLoggers.covered(logger.isEmpty() ? Logger.ROOT_LOGGER_NAME : logger)) {
-            if (LoggerFactory.getLogger(name) instanceof Logger found) {
-                BEFORE.putIfAbsent(found, Optional.ofNullable(found.getLevel()));
-                found.setLevel(parsed);
-            }
+        if (LoggerFactory.getLogger(logger.isEmpty() ? Logger.ROOT_LOGGER_NAME : logger) instanceof Logger found) {
+            BEFORE.putIfAbsent(found, Optional.ofNullable(found.getLevel()));
+            found.setLevel(parsed);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.gossamer.core.membership;
 
 import com.google.protobuf.ByteString;
+import io.gossamer.core.environment.Version;
 import io.gossamer.core.identity.DataDirectoryException;
 import io.gossamer.core.identity.MembersFile;
 import io.gossamer.model.Member;
@@ -125,7 +126,7 @@ public final class MemberMemory {
                 .isPresent();
     }
 
-    private static List<MemberRecord> records(KnownMembers known) {
+    static List<MemberRecord> records(KnownMembers known) {
         List<MemberRecord> records = new ArrayList<>();
         for (GossipUpdate update : known.getRecordsList()) {
             try {
@@ -146,8 +147,9 @@ public final class MemberMemory {
             return;
         }
         keptNanos = nowNanos;
-        KnownMembers.Builder members = KnownMembers.newBuilder().setMeshId(bytes(view.meshId()));
-        int bytes = FRAME_BYTES;
+        KnownMembers.Builder members =
+                KnownMembers.newBuilder().setMeshId(bytes(view.meshId())).setWrittenBy(Version.get());
+        int bytes = FRAME_BYTES + members.getWrittenByBytes().size();
         for (MemberRecord record : records()) {
             GossipUpdate update = RecordCodec.encode(record);
             bytes += update.getSerializedSize() + FRAME_BYTES;

@@ -50,6 +50,7 @@ public final class MembershipModule implements NodeModule {
     private final AddressKeeper address;
     private final SeedDiscovery seeds;
     private final PeerPersistence persistence;
+    private final RefusedNodes refused;
     private volatile @Nullable OwnProfile profile;
 
     public MembershipModule(NodeContext context) {
@@ -68,6 +69,7 @@ public final class MembershipModule implements NodeModule {
                 node::view, context.config().section(ScaleConfig.SECTION).directMax(), fanout, context.apiTally());
         this.orders = new ChangeOrders(
                 directory, ChangeOrders.seal(context.environment().keys()), context.apiTally());
+        this.refused = new RefusedNodes(node::view, context.clock());
         this.persistence = new PeerPersistence(context, node);
         this.address =
                 new AddressKeeper(context.configs(), this::ownProfile, persistence, context.events(), this::publish);
@@ -80,6 +82,12 @@ public final class MembershipModule implements NodeModule {
         changes.subscribe(event -> events.record(event, node.view()));
         changes.subscribe(this::reconnectOnReturn);
         registry.addProblems(() -> events.problems(directory.view()));
+        changes.subscribe(event -> {
+            if (event instanceof MembershipEvent.ReleaseRefused old) {
+                refused.add(old.node(), old.profile());
+            }
+        });
+        registry.addProblems(refused::problems);
         relays.register(registry.rpcs());
         registry.limits()
                 .watch(
@@ -201,6 +209,10 @@ public final class MembershipModule implements NodeModule {
     /** Published on the protocol thread, after {@link #view} shows the change. */
     public Topic<MembershipEvent> changes() {
         return changes;
+    }
+
+    public RefusedNodes refused() {
+        return refused;
     }
 
     public MembershipNode node() {

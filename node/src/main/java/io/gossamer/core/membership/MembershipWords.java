@@ -17,7 +17,8 @@ public final class MembershipWords {
     public static boolean isNews(MembershipEvent event) {
         boolean bare = event instanceof MembershipEvent.ProfileChanged changed
                 && ProfileWords.of(changed.before(), changed.now()).isEmpty();
-        return !bare && !(event instanceof MembershipEvent.SelfChanged);
+        boolean repeated = event instanceof MembershipEvent.ReleaseRefused refused && !refused.first();
+        return !bare && !repeated && !(event instanceof MembershipEvent.SelfChanged);
     }
 
     /** In words, with members named as the view names them. */
@@ -127,6 +128,11 @@ public final class MembershipWords {
                     wrong.toldByOther()
                             ? "rejects this node: it has a different cluster or version (compare network.cluster, and `gossamer version` on both hosts)"
                             : "has a different cluster or version and is rejected (compare network.cluster, and `gossamer version` on both hosts)");
+        } else if (event instanceof MembershipEvent.ReleaseRefused refused) {
+            return new Words(
+                    "node.release_refused",
+                    refused.profile().name(),
+                    "is not admitted: " + RefusedNodes.describe(List.of(refused.profile())));
         } else if (event instanceof MembershipEvent.Isolated) {
             return new Words("node.isolated", self, "is isolated: either all peers are down or this node is cut off");
         } else if (event instanceof MembershipEvent.IsolationEnded) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Why a call failed, in a form that both faces can say: a kind, the cause in words and the next step. */
 public final class CallFailure extends RuntimeException {
     /** The reason that is given for a node that lacks an RPC. */
-    public static final String OLDER_VERSION = "it runs an older version that does not support this request";
+    private static final String OLDER_VERSION = "it runs an older version that does not support this request";
 
     /** Starts the hint of a failure after which a change may still take effect. */
     public static final String OUTCOME_UNKNOWN = "the outcome is unknown";

@@ -1,6 +1,5 @@
 package io.gossamer.core.rpc;
 
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
@@ -105,7 +104,6 @@ public final class RelayPlan {
 
     private static boolean canRelay(Member member) {
         return member.state() == MemberState.ALIVE
-                && member.profile().supports(Capability.RELAY)
                 && member.profile().raftSeat().isEmpty()
                 && member.profile().ports().grpc() != 0;
     }

@@ -14,14 +14,6 @@ public interface RaftSecurity {
         return Optional.empty();
     }
 
-    /** Whether outgoing connections should use TLS. Ratis fixes this at its start, so a change restarts the Raft server. */
-    default boolean dialsTls() {
-        return false;
-    }
-
-    /** Reports whether the running Raft server dials with TLS; empty when none runs. */
-    default void onRaftTransport(Optional<Boolean> tls) {}
-
     /** Whether plaintext is refused from everywhere. */
     default boolean requiresTls() {
         return false;
@@ -29,6 +21,11 @@ public interface RaftSecurity {
 
     default boolean acceptsPlaintextRaft(InetAddress source) {
         return true;
+    }
+
+    /** Whether the node runs a release that is too old. */
+    default boolean isRefused(NodeId node) {
+        return false;
     }
 
     default boolean isEvicted(NodeId node) {

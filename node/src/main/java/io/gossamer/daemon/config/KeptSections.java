@@ -7,7 +7,6 @@ import io.gossamer.control.MeshConfigTable;
 import io.gossamer.proto.MeshConfigRecord;
 import io.gossamer.proto.MeshConfigState;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Restores the sections that a node of an earlier release leaves out of the versions that it writes. A section that such a version does not
@@ -56,14 +55,6 @@ final class KeptSections {
         } catch (ConfigException unreadable) {
             return record;
         }
-    }
-
-    /** The newest version, completed, if the history will soon lose the version that holds its missing sections. */
-    Optional<MeshConfigRecord> dueForRewrite(MeshConfigState history) {
-        MeshConfigRecord newest = MeshConfigTable.current(history);
-        return Optional.of(current(history))
-                .filter(whole -> whole.getFormat() > newest.getFormat()
-                        && MeshConfigTable.fillsHalf(sinceLastComplete(history, newest.getVersion())));
     }
 
     /** A node that has just been upgraded holds the current version without the missing sections. */

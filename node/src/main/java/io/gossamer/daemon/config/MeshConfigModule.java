@@ -126,7 +126,6 @@ public final class MeshConfigModule implements NodeModule {
         InForce now = inForce;
         List<String> missing = unavailable(now.view());
         update(!missing.isEmpty() && !missing.equals(unavailable(MeshConfigReplica.view(now.record(), local))));
-        service.rewriteIfDue();
     }
 
     private static List<String> unavailable(HostView view) {
@@ -141,7 +140,6 @@ public final class MeshConfigModule implements NodeModule {
         offer();
         update(false);
         redactor.check();
-        service.rewriteIfDue();
     }
 
     private synchronized void update(boolean filesChanged) {

@@ -355,23 +355,6 @@ final class MeshConfigService {
                 .build());
     }
 
-    /**
-     * Writes the configuration in force as a new version, before changes through older nodes push its only whole copy out of the
-     * history. Every voter tries, since the leader may be an older node; the first one wins. After a failure, the next call tries again.
-     */
-    void rewriteIfDue() {
-        if (replication.consensus().view().voterNodes().contains(context.self())) {
-            kept.dueForRewrite(replication.control().meshConfig())
-                    .ifPresent(whole -> commit(whole.toBuilder()
-                            .setVersion(whole.getVersion() + 1)
-                            .setUnixMillis(context.clock().wallMillis())
-                            .setBy(local.get().node().name())
-                            .setComment("keeps the sections that older nodes do not know")
-                            .clearChanged()
-                            .build()));
-        }
-    }
-
     private static List<String> diff(SharedConfig before, SharedConfig after) {
         List<String> old = Credentials.masked(before).yaml().lines().toList();
         List<String> next = Credentials.masked(after, before).yaml().lines().toList();

@@ -11,7 +11,6 @@ import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.series.HistorySteps;
 import io.gossamer.mirror.Copy;
 import io.gossamer.mirror.CopyReads;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.HostFinding;
@@ -253,9 +252,7 @@ final class HostService implements HostEvidence {
         if (member.isEmpty()) {
             return Optional.of("it is not a member");
         }
-        if (!member.get().profile().supports(Capability.HOST_EVIDENCE)) {
-            return Optional.of("its version does not collect host evidence");
-        }
+
         return member.filter(each -> !each.state().isCounted())
                 .map(each -> "it is " + each.state().name().toLowerCase(Locale.ROOT));
     }

@@ -139,7 +139,7 @@ public final class MeshScan {
 
     /**
      * Adds all measurements to the fold. Nodes add up their own, and relays their groups. The rest is read in pages: this node, copies,
-     * and nodes that gave no sums, such as those of an older release.
+     * and nodes that gave no sums.
      *
      * @param request from which {@code method} builds a fold like this one; its scan is filled in here
      */

@@ -175,12 +175,9 @@ public final class MeshTimeline {
                 .build();
     }
 
-    /** An older node ignores the id, and finds nothing in this range. */
     public static PastIncidentsRequest relatedRequest(String alertId) {
         return PastIncidentsRequest.newBuilder()
                 .setAlertId(alertId)
-                .setSince(Instant.EPOCH.toString())
-                .setUntil(Instant.EPOCH.plusSeconds(1).toString())
                 .setLocalOnly(true)
                 .build();
     }

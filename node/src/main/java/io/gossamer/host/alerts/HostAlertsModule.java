@@ -15,7 +15,6 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.detect.Detector;
 import io.gossamer.inventory.HostRule;
-import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.EvidenceRecord;
@@ -202,11 +201,8 @@ public final class HostAlertsModule implements NodeModule {
                 .build();
         if (leader.equals(context.self())) {
             receive(report);
-        } else if (membership
-                .view()
-                .member(leader)
-                .filter(member -> member.profile().supports(Capability.HOST_MONITORING))
-                .isPresent()) {
+        } else if (membership.view().member(leader).isPresent()) {
+
             toLeader.sendToVoter(membership.directory().ref(leader), report)
                     .thenAccept(unreached -> sendFailed.set(!unreached.isEmpty()));
         }

@@ -50,7 +50,6 @@ import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.proto.ProgramsRequest;
 import io.gossamer.proto.SocketSample;
-import io.gossamer.proto.Unreached;
 import io.gossamer.text.Escape;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -403,12 +402,6 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
                                 .sorted(Comparator.comparing(HostPrograms::getNode))
                                 .toList())
                         .addAllUnreached(all.unreached())
-                        .addAllUnreached(all.older().stream()
-                                .map(node -> Unreached.newBuilder()
-                                        .setNode(node)
-                                        .setReason("its version does not discover programs")
-                                        .build())
-                                .toList())
                         .build());
     }
 

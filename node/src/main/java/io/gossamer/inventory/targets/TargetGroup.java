@@ -5,7 +5,7 @@ import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
-import io.gossamer.storage.internal.series.SeriesLimits;
+import io.gossamer.storage.series.SeriesLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

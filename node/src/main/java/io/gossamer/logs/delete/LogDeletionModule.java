@@ -25,7 +25,6 @@ import io.gossamer.logs.logql.LogStream;
 import io.gossamer.logs.logql.SearchTranslator;
 import io.gossamer.logs.query.LogQueries;
 import io.gossamer.mirror.CopyHolder;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.promql.api.QueryMessages;
@@ -203,7 +202,7 @@ public final class LogDeletionModule implements NodeModule {
             if (member.id().equals(context.self()) || member.state() == MemberState.LEFT) {
                 continue;
             }
-            if (member.state().isCounted() && member.profile().supports(Capability.LOG_DELETION)) {
+            if (member.state().isCounted()) {
                 asked.add(membership.directory().ref(member.id()));
             } else {
                 reply.addUnreachedNodes(member.name());

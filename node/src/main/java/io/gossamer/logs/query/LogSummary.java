@@ -113,12 +113,10 @@ final class LogSummary {
         LogRound.ask(run, run.stores(), read).forEach((node, reply) -> {
             sum.add(reply.getLogSummary());
             if (reply.getTruncated()) {
-                // Releases before 0.6 also end the volume there.
-                run.warn("Only the newest %,d records of %s are %s. Choose a shorter range or add a filter."
-                        .formatted(
-                                RECORDS_MAX,
-                                node,
-                                reply.getLogSummary().getRecords() > RECORDS_MAX ? "grouped by pattern" : "counted"));
+
+                run.warn(
+                        "Only the newest %,d records of %s are grouped by pattern. Choose a shorter range or add a filter."
+                                .formatted(RECORDS_MAX, node));
             }
         });
         return sum;

@@ -45,8 +45,7 @@ final class LogTail {
 
     static String token(LogTailPositions.Builder positions, Map<String, ShardReply> replies) {
         replies.forEach((node, reply) -> {
-            if ((reply.getLogqlApplied() || reply.getNoStore())
-                    && reply.getCopyNote().isEmpty()) {
+            if (reply.getCopyNote().isEmpty()) {
                 positions.putByNode(node, reply.getLogPosition());
             }
         });

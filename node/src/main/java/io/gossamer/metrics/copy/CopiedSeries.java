@@ -9,7 +9,7 @@ import io.gossamer.promql.model.SeriesSource;
 import io.gossamer.proto.CopyCoverage;
 import io.gossamer.proto.LocalTargets;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.SeriesCopy;
+import io.gossamer.storage.series.SeriesCopy;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;
 import java.time.Duration;

@@ -6,7 +6,7 @@ import io.gossamer.metrics.series.StoredSeries;
 import io.gossamer.promql.model.Labels;
 import io.gossamer.promql.model.Samples;
 import io.gossamer.proto.RemoteWriteSeries;
-import io.gossamer.storage.internal.series.LogFollowers;
+import io.gossamer.storage.series.LogFollowers;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

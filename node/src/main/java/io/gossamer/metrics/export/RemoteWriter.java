@@ -8,7 +8,7 @@ import io.gossamer.metrics.client.AuthenticatedClient;
 import io.gossamer.notify.HttpDelivery;
 import io.gossamer.promql.model.Formats;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.LogFollowers;
+import io.gossamer.storage.series.LogFollowers;
 import io.gossamer.text.CredentialMasker;
 import io.gossamer.text.Escape;
 import io.gossamer.time.Clock;

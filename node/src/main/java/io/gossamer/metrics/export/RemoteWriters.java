@@ -11,7 +11,7 @@ import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.mirror.Feed;
 import io.gossamer.proto.UnsentSamples;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.LogFollowers;
+import io.gossamer.storage.series.LogFollowers;
 import io.micrometer.core.instrument.FunctionCounter;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -11,7 +11,7 @@ import io.gossamer.mirror.SnapshotFeed;
 import io.gossamer.proto.CopyPage;
 import io.gossamer.proto.UnsentSamples;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.SeriesCopy;
+import io.gossamer.storage.series.SeriesCopy;
 import io.gossamer.text.Escape;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,6 @@
 package io.gossamer.metrics.query;
 
 import io.gossamer.mirror.Presence;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.promql.QueryResult;
 import io.gossamer.proto.CopyCoverage;
@@ -58,7 +57,7 @@ final class MissingNodes {
                 .filter(member -> failures.containsKey(member.name()))
                 .toList();
         failed.forEach(member -> reasons.put(member, failures.getOrDefault(member.name(), "")));
-        return failed.stream().anyMatch(member -> member.profile().supports(Capability.MIRROR));
+        return !failed.isEmpty();
     }
 
     private Optional<CopyCoverage> copyOf(Member member) {

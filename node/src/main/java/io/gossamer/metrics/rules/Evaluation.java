@@ -199,10 +199,7 @@ final class Evaluation {
             result.unreached().forEach(this::failOn);
             return result.series();
         }
-        if (source.countsLogs() && !round.older().isEmpty()) {
-            warnings.add("logs are not counted on "
-                    + some(round.older().stream().map(NodeRef::getName).toList()) + ", whose release is older");
-        }
+
         MemorySource input = new MemorySource();
         (source.countsLogs()
                         ? fromNodes()

@@ -28,7 +28,6 @@ interface Nodes {
      * One batch's replies. Every member is in exactly one part.
      *
      * @param failed members that are up, but did not answer
-     * @param older members whose release has no rules
      * @param gone nodes that left or were forgotten, so that no alert waits for them
      * @param absences for at least how long each member that is down has been so
      */
@@ -36,7 +35,7 @@ interface Nodes {
             Map<NodeRef, RuleBatchReply> replies,
             List<Unreached> failed,
             List<NodeRef> down,
-            List<NodeRef> older,
+
             List<NodeRef> gone,
             Map<NodeRef, Duration> absences) {
         Stream<NodeRef> silent() {

@@ -8,7 +8,6 @@ import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.metrics.query.LostCalls;
 import io.gossamer.metrics.query.MeshQueries;
 import io.gossamer.mirror.Presence;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -112,7 +111,6 @@ final class RuleNodes implements Nodes {
                 new CopyOnWriteArrayList<>(),
                 new ArrayList<>(),
                 new ArrayList<>(),
-                new ArrayList<>(),
                 new HashMap<>());
         List<NodeRef> up = sortMembers(round, Set.copyOf(tasks.getMissingList()));
         RuleBatch batch = tasks.toBuilder()
@@ -182,7 +180,7 @@ final class RuleNodes implements Nodes {
                 continue;
             }
             if (member.state().isCounted() && !missing.contains(node.getId())) {
-                (member.profile().supports(Capability.QUERY_RULES) ? up : round.older()).add(node);
+                up.add(node);
             } else if (member.state() == MemberState.LEFT
                     || (departure != null
                             && !member.state().isCounted()

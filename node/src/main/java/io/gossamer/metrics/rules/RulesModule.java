@@ -19,7 +19,6 @@ import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.metrics.MetricsModule;
 import io.gossamer.metrics.scrape.ScrapeConfig;
 import io.gossamer.metrics.series.SeriesConfig;
-import io.gossamer.model.Capability;
 import io.gossamer.promql.model.Labels;
 import io.gossamer.proto.QueryRulesGrpc;
 import io.gossamer.proto.RuleBatch;
@@ -126,7 +125,6 @@ public final class RulesModule implements NodeModule {
                         .addAllObjectives(budgets(request))
                         .build()));
         RulesApi.register(registry.http(), listing);
-        registry.addProblems(this::problems);
         alerting.detectors().use(new RuleAlerts(scheduler::states));
         alerting.service()
                 .addRules(
@@ -186,19 +184,6 @@ public final class RulesModule implements NodeModule {
                             .setUpMillis((now - startNanos) / 1_000_000)
                             .build();
                 }));
-    }
-
-    private List<String> problems() {
-        List<String> older = scheduler.groups().isEmpty()
-                ? List.of()
-                : Capability.QUERY_RULES.votersLacking(replication.consensus().view(), membership.view()).stream()
-                        .filter(name -> membership.view().members().stream()
-                                .anyMatch(member -> member.name().equals(name)))
-                        .toList();
-        return older.isEmpty()
-                ? List.of()
-                : List.of("Rule groups and objectives are not evaluated while one of these voters leads: "
-                        + String.join(", ", older) + "; upgrade them");
     }
 
     private TestRulesReply test(TestRulesRequest request) {

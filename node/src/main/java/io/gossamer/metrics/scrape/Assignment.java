@@ -1,6 +1,5 @@
 package io.gossamer.metrics.scrape;
 
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
@@ -65,8 +64,7 @@ final class Assignment {
         this.self = view.self();
         this.alone = alone;
         able = view.members().stream()
-                .filter(member ->
-                        member.state() != MemberState.LEFT && member.profile().supports(Capability.SCRAPING))
+                .filter(member -> member.state() != MemberState.LEFT)
                 // A node that is stopping keeps its targets, or their series would end with each restart.
                 .map(member -> member.id().equals(view.self()) ? running(member) : member)
                 .toList();

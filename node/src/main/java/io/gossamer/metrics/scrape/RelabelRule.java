@@ -8,7 +8,7 @@ import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.promql.model.Labels;
 import io.gossamer.promql.model.Replacement;
-import io.gossamer.storage.internal.series.SeriesLimits;
+import io.gossamer.storage.series.SeriesLimits;
 import io.gossamer.text.Regexes;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,6 @@ import io.gossamer.core.os.Niceness;
 import io.gossamer.metrics.series.Appender;
 import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.metrics.series.SampleSink;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
@@ -156,9 +155,9 @@ public final class SelfScraper implements AutoCloseable {
         boolean reports = isolated
                 ? others.size() == 1
                 : others.stream()
-                        .noneMatch(member -> member.state().isCounted()
-                                && member.profile().supports(Capability.SCRAPING)
-                                && member.id().compareTo(view.self()) < 0);
+                        .noneMatch(member ->
+                                member.state().isCounted() && member.id().compareTo(view.self()) < 0);
+
         for (Member member : others) {
             if (reports && (isolated || !member.state().isCounted())) {
                 appender.add(labels(member.profile()).with(Labels.NAME, "up"), millis, 0);

@@ -1,8 +1,8 @@
 package io.gossamer.metrics.series;
 
 import io.gossamer.promql.model.Formats;
-import io.gossamer.storage.internal.series.Rejection;
-import io.gossamer.storage.internal.series.SeriesLimits;
+import io.gossamer.storage.series.Rejection;
+import io.gossamer.storage.series.SeriesLimits;
 import io.gossamer.text.Escape;
 import java.time.Duration;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigSection;
 import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.Scalars;
-import io.gossamer.storage.internal.series.SeriesLimits;
+import io.gossamer.storage.series.SeriesLimits;
 import java.time.Duration;
 import java.util.List;
 

@@ -7,7 +7,6 @@ import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.mirror.Parcel;
 import io.gossamer.mirror.Recipients;
-import io.gossamer.model.Capability;
 import io.gossamer.proto.BackupPage;
 import io.gossamer.proto.BackupRequest;
 import io.gossamer.proto.HandOverSeriesReply;
@@ -16,7 +15,7 @@ import io.gossamer.proto.PromQlShardGrpc;
 import io.gossamer.proto.RestoreReply;
 import io.gossamer.proto.SeriesUsageReply;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.SeriesStore;
+import io.gossamer.storage.series.SeriesStore;
 
 /** The RPCs that describe this node's series and move them: into a backup and back, or to another node before this one leaves. */
 public final class SeriesService {
@@ -85,8 +84,7 @@ public final class SeriesService {
     /** The partner is tried first, so that adopting its copy adds no sample twice. */
     private HandOverSeriesReply handOver(BackupPage page) {
         try {
-            Parcel<BackupPage, RestoreReply> parcel =
-                    new Parcel<>(Capability.SCRAPING, PromQlShardGrpc.getAcceptSeriesMethod(), page);
+            Parcel<BackupPage, RestoreReply> parcel = new Parcel<>(PromQlShardGrpc.getAcceptSeriesMethod(), page);
             if (page.getRowsCount() > 0 && recipients.deliver(parcel).reply().getRows() != page.getRowsCount()) {
                 throw CallFailure.invalid("some chunks were unreadable", "");
             }

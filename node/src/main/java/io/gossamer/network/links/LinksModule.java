@@ -20,7 +20,6 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.scheduler.Scheduler;
 import io.gossamer.model.Arrivals;
-import io.gossamer.model.Capability;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.MembershipView;
@@ -28,7 +27,6 @@ import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.network.links.relay.PeerService;
 import io.gossamer.network.links.relay.SummaryIntake;
-import io.gossamer.network.links.relay.SummaryRoutes;
 import io.gossamer.network.links.relay.SummaryShipper;
 import io.gossamer.network.links.relay.SummarySpool;
 import io.gossamer.network.measure.HeardPeer;
@@ -120,7 +118,10 @@ public final class LinksModule implements NodeModule {
                 clock,
                 context.scheduler().workers(),
                 context.apiTally());
-        shipper.useRelays(voter -> SummaryRoutes.relays(membership.relays().plan(), node.view(), self, voter));
+        shipper.useRelays(voter -> node.view()
+                .member(self)
+                .map(member -> membership.relays().plan().uplinks(member, voter))
+                .orElse(List.of()));
         // Without a quorum the live member with the lowest id notifies, or this node if it is alone. Neither need be a
         // voter.
         shipper.useStandIns(() -> replication.consensus().view().quorum()
@@ -202,8 +203,7 @@ public final class LinksModule implements NodeModule {
         }
         windows.publish(window);
         MembershipView view = membership.view();
-        boolean compact = membership.relays().isLargeMesh()
-                && Capability.RELAY.onAllVoters(replication.consensus().view(), view);
+        boolean compact = membership.relays().isLargeMesh();
         WindowReporter.Report report = reporter.report(
                 LinkSummary.withoutDetail(window),
                 compact,

@@ -1,6 +1,5 @@
 package io.gossamer.network.probe;
 
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -78,11 +77,8 @@ public final class ProbePlan {
         return plan;
     }
 
-    /** All nodes must derive the same plan, so one member of an older release keeps everybody on the old one. */
     static boolean isSampled(List<Member> members) {
-        List<Member> probed = members.stream().filter(ProbePlan::isProbed).toList();
-        return probed.size() > RANKED_MESH_MAX
-                && probed.stream().allMatch(member -> member.profile().supports(Capability.RELAY));
+        return members.stream().filter(ProbePlan::isProbed).count() > RANKED_MESH_MAX;
     }
 
     static boolean isProbed(Member member) {

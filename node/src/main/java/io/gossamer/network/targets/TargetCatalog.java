@@ -3,9 +3,7 @@ package io.gossamer.network.targets;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.control.Commands;
-import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
-import io.gossamer.control.TargetLimits;
 import io.gossamer.control.service.Decisions;
 import io.gossamer.core.events.EventLog;
 import io.gossamer.core.membership.MemberMapper;
@@ -13,7 +11,6 @@ import io.gossamer.core.membership.MemberNames;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Replies;
 import io.gossamer.detect.target.TargetJudgement;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
@@ -175,10 +172,7 @@ final class TargetCatalog {
         VantageRule.parse(target.getFrom())
                 .choose(now.membership().members(), target.getName())
                 .forEach(node -> status.addVantages(at(now, node).setReach("unknown")));
-        CompletableFuture<ControlView> decided = TargetDefinitions.isExtended(target) || plan.many()
-                ? change(creation, plan.many())
-                : decisions.decide(stamp -> Commands.addTarget(stamp, target));
-        return decided.thenApply(after -> {
+        return change(creation, plan.many()).thenApply(after -> {
             if (!TargetPlan.isIn(after.targets(), target)) {
                 throw refused(after, target.getName()); // a concurrent request came first
             }
@@ -248,25 +242,8 @@ final class TargetCatalog {
         });
     }
 
-    /** Non-voters apply commands too and may be chosen to probe, so every member must understand this one. */
     private CompletableFuture<ControlView> change(TargetChanges changes, boolean many) {
-        List<String> limited =
-                many ? Capability.RELAY.membersLacking(picture.get().membership()) : List.of();
-        if (!limited.isEmpty()) {
-            throw new CallFailure(
-                    CallFailure.Kind.CONFLICT,
-                    "more than " + ControlLimits.SHIPPED.targetsMax() + " targets or " + TargetLimits.TOTAL_BYTES_MAX
-                            + " bytes need support on every node",
-                    "upgrade " + String.join(", ", limited));
-        }
-        List<String> older =
-                Capability.TARGET_OPTIONS.membersLacking(picture.get().membership());
-        if (!older.isEmpty()) {
-            throw new CallFailure(
-                    CallFailure.Kind.CONFLICT,
-                    "target options, labels, credentials and lists need support on every node",
-                    "upgrade " + String.join(", ", older));
-        }
+
         return decisions.decide(stamp -> Commands.changeTargets(stamp, changes).toBuilder()
                 .setManyTargets(many)
                 .build());

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 /**
  * The difference between a declared target list and the replicated one.
  *
- * @param many whether the resulting list exceeds the limits of earlier releases
+ * @param many whether the resulting list exceeds the limits of a command without {@code many_targets}
  */
 record TargetPlan(ApplyTargetsReply summary, List<TargetRecord> put, boolean many) {
     /** Leaves room for one more target of the largest size below the limit of a Raft command. */

@@ -1,7 +1,7 @@
 package io.gossamer.telemetry.ingest;
 
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.SeriesStore;
+import io.gossamer.storage.series.SeriesStore;
 import io.gossamer.storage.trace.MetricOutcome;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.internal.MetricSource;

@@ -4,7 +4,6 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.mirror.Parcel;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.TraceCopies;
@@ -52,7 +51,7 @@ public final class CopyService {
     }
 
     static Parcel<TraceCopies, TraceExchangeAck> parcel(TraceCopies copies) {
-        return new Parcel<>(Capability.TRACE_INGEST, TraceExchangeGrpc.getStoreTraceCopiesMethod(), copies);
+        return new Parcel<>(TraceExchangeGrpc.getStoreTraceCopiesMethod(), copies);
     }
 
     TraceCopies encode(List<Telemetry> records, Set<TraceId> pinned) {

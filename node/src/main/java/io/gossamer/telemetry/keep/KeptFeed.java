@@ -5,7 +5,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.gossamer.mirror.MergedFeed;
 import io.gossamer.mirror.Parcel;
 import io.gossamer.mirror.Presence;
-import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.CopyPage;
 import io.gossamer.proto.TraceCopies;
@@ -88,11 +87,6 @@ public final class KeptFeed implements MergedFeed {
     @Override
     public Duration period() {
         return Duration.ZERO;
-    }
-
-    @Override
-    public Capability needs() {
-        return Capability.TRACE_INGEST;
     }
 
     /** With a short retention, an hour would leave records without a second copy for much of their life. */

@@ -2,7 +2,6 @@ package io.gossamer.telemetry.keep;
 
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.Fanout;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
@@ -34,9 +33,7 @@ public final class TracePeers {
     List<Member> others() {
         NodeId self = membership.directory().self();
         return membership.view().members().stream()
-                .filter(member -> !member.id().equals(self)
-                        && member.state() != MemberState.LEFT
-                        && member.profile().supports(Capability.TRACE_INGEST))
+                .filter(member -> !member.id().equals(self) && member.state() != MemberState.LEFT)
                 .toList();
     }
 

@@ -114,7 +114,7 @@ public final class QueryRun {
         return new TreeMap<>(replies.answers());
     }
 
-    /** Asks for something that the query can do without. A node that fails, such as an old one, does not become missing. */
+    /** Asks for something that the query can do without. A node that fails does not become missing. */
     public Collection<ShardReply> askOptional(Collection<String> nodes, ShardRequest.Builder request) {
         Set<String> targets = new HashSet<>(nodes);
         targets.removeAll(missing.keySet());
@@ -150,12 +150,6 @@ public final class QueryRun {
         if (warnings.size() < WARNINGS_MAX) {
             warnings.add(warning);
         }
-    }
-
-    /** Treats a node as one that did not answer. */
-    public void exclude(String node, String reason) {
-        missing.put(node, reason);
-        stores.remove(node);
     }
 
     public Set<String> missingNodes() {

@@ -4,13 +4,12 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.mirror.Copy;
 import io.gossamer.mirror.CopyReads;
 import io.gossamer.mirror.MirrorModule;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.SeriesCopy;
-import io.gossamer.storage.internal.series.SeriesStore;
+import io.gossamer.storage.series.SeriesCopy;
+import io.gossamer.storage.series.SeriesStore;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.telemetry.TelemetryModule;
 import io.gossamer.telemetry.keep.CopiedTelemetry;
@@ -130,7 +129,6 @@ public final class CopyShards {
             Member member = members.get(name);
             // A running node that failed, as on a scan that took too long, has more than its copy.
             if (member != null
-                    && member.profile().supports(Capability.MIRROR)
                     && mirror.presence().isMissing(member.id())
                     && !(needsSpans(request)
                             && withoutSpansNanos.containsKey(member.id().toString()))) {

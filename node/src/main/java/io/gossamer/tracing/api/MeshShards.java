@@ -4,7 +4,6 @@ import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.RelayedQuery;
 import io.gossamer.core.rpc.Replies;
-import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.MembershipView;
@@ -62,7 +61,7 @@ final class MeshShards implements Shards {
     private Map<String, Member> members() {
         Map<String, Member> byName = new HashMap<>();
         for (Member member : membership.view().members()) {
-            if (member.state() != MemberState.LEFT && member.profile().supports(Capability.TRACE_QUERY)) {
+            if (member.state() != MemberState.LEFT) {
                 byName.merge(member.name(), member, (a, b) -> a.state().isCounted() ? a : b);
             }
         }

@@ -5,7 +5,6 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.mirror.Parcel;
 import io.gossamer.mirror.Recipients;
-import io.gossamer.model.Capability;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.proto.TraceShardGrpc;
 import io.gossamer.storage.database.StorageException;
@@ -72,9 +71,7 @@ final class RosterPublisher {
                             context.config().node().name(),
                             store,
                             context.clock().wallMillis());
-                    recipients.spread(
-                            new Parcel<>(Capability.TRACE_QUERY, TraceShardGrpc.getReadShardMethod(), request),
-                            HOLDERS);
+                    recipients.spread(new Parcel<>(TraceShardGrpc.getReadShardMethod(), request), HOLDERS);
                 }
             }
         } catch (StorageException | CallFailure e) {

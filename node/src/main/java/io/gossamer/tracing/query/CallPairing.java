@@ -71,7 +71,7 @@ final class CallPairing {
     private final CallGraph graph;
     private final Totals totals;
     private final Map<Totals.Key, Stratum> strata = new LinkedHashMap<>();
-    private final Stratum unsummarized = new Stratum();
+
     private final Map<TraceId, SpanTree> trees = new HashMap<>();
     private final List<Weighted> calls = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
@@ -115,7 +115,7 @@ final class CallPairing {
     }
 
     private void readTotals() {
-        totals.ask(run, counts.summarizingNodes(), range);
+        totals.ask(run, counts.holders, range);
         totals.sorted().forEach((key, tally) -> {
             Stratum stratum = new Stratum();
             stratum.total[0] = tally.count() - tally.errors();
@@ -133,28 +133,22 @@ final class CallPairing {
     }
 
     private Anchor anchor(SpanNode span) {
-        Stratum stratum = counts.oldNodes.contains(span.host)
-                ? unsummarized
-                : strata.computeIfAbsent(
-                        Totals.Key.ofCalls(
-                                span.service,
-                                span.kind,
-                                !span.links.isEmpty(),
-                                span.deployment.matches(filter),
-                                span.peer),
-                        absent -> new Stratum());
+        Stratum stratum = strata.computeIfAbsent(
+                Totals.Key.ofCalls(
+                        span.service, span.kind, !span.links.isEmpty(), span.deployment.matches(filter), span.peer),
+                absent -> new Stratum());
         return new Anchor(stratum, span.error ? 1 : 0);
     }
 
     private void addSampled(TraceId id, SpanTree tree) {
         run.memory().charge((long) SPAN_HEAP_BYTES * tree.spans().size());
         trees.put(id, tree);
-        counts.forgetOldDeployments(tree);
+
         for (SpanNode span : tree.spans()) {
             learnAddress(span);
             if (range.contains(span.startNanos)) {
                 addSpan(id, span, anchor(span));
-                if (oneIn == 1 || counts.oldNodes.contains(span.host)) {
+                if (oneIn == 1) {
                     describe(span);
                 }
             }
@@ -210,7 +204,7 @@ final class CallPairing {
         List<TraceId> failures = new ArrayList<>();
         List<TraceId> others = new ArrayList<>();
         totals.sorted().forEach((key, tally) -> {
-            Stratum stratum = strata.getOrDefault(key, unsummarized);
+            Stratum stratum = strata.computeIfAbsent(key, absent -> new Stratum());
             boolean unseen = stratum.paired[0] + stratum.paired[1] == 0;
             // A named peer's failures go where its other calls go, which count() does without an example.
             if (key.isRemote() && (unseen || key.name().isEmpty())) {
@@ -263,7 +257,7 @@ final class CallPairing {
                 SpanTree tree = trace.tree();
                 run.memory().charge((long) SPAN_HEAP_BYTES * tree.spans().size());
                 tree.spans().forEach(MapColumns::replaceRecords);
-                counts.forgetOldDeployments(tree);
+
                 sink.accept(trace.id(), tree);
             }
         });

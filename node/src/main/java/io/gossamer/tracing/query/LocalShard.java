@@ -10,7 +10,6 @@ import io.gossamer.proto.SpanTotals;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.SpanName;
 import io.gossamer.storage.trace.SpanRecord;
-import io.gossamer.storage.trace.TraceHit;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.storage.trace.internal.MetricSource;
 import io.gossamer.telemetry.query.LogReader;
@@ -202,21 +201,9 @@ public final class LocalShard {
     private void find(TraceStore open, ShardRequest request, ShardReply.Builder reply) throws StorageException {
         if (!request.getOnlyTraceId().isEmpty()) {
             ShardTraces.test(open, request, reply);
-            return;
-        }
-        if (!request.getFirstTraceId().isEmpty() || SearchConditions.isUnknownToOlderNodes(request.getFind())) {
+        } else {
             SpanFinder.read(open, name.get(), request, reply);
-            return;
         }
-        // A coordinator of release 0.2.0 needs all hits that tie with the last, and cannot resume a scan.
-        List<TraceHit> hits = open.find(
-                SearchConditions.filter(request.getFind()),
-                request.getFromNanos(),
-                request.getToNanos(),
-                request.getLimit());
-        hits.forEach(
-                hit -> reply.addHitsBuilder().setTraceId(hit.traceId().bytes()).setStartNanos(hit.startNanos()));
-        reply.setTruncated(hits.size() >= request.getLimit());
     }
 
     private static void names(TraceStore open, String service, ShardReply.Builder reply) throws StorageException {

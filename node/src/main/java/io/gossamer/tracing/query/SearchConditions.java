@@ -3,7 +3,6 @@ package io.gossamer.tracing.query;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.SearchTracesRequest;
 import io.gossamer.proto.ShardRequest.Find;
-import io.gossamer.storage.trace.SpanFilter;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.traceql.AttributeFilter;
 import io.gossamer.traceql.RecordView;
@@ -38,10 +37,8 @@ public final class SearchConditions {
                 .forEach((key, value) -> conditions.add(
                         service.toBuilder().putAttributes(key, value).build()));
         for (AttributeFilter filter : AttributeFilter.parse(request.getAttributes())) {
-            conditions.add(service.toBuilder()
-                    .setAttributeCondition(filter.toString())
-                    .putAllAttributes(filter.forOlderNodes())
-                    .build());
+            conditions.add(
+                    service.toBuilder().setAttributeCondition(filter.toString()).build());
         }
         conditions.add(service.toBuilder().setError(request.getErrors()).build());
         conditions.add(service.toBuilder()
@@ -56,11 +53,6 @@ public final class SearchConditions {
             conditions.add(service);
         }
         return conditions;
-    }
-
-    /** Whether release 0.2.0 does not know this kind of condition. */
-    static boolean isUnknownToOlderNodes(Find find) {
-        return !find.getTraceql().isEmpty() || !find.getAttributeCondition().isEmpty();
     }
 
     static SpanCondition condition(Find find) {
@@ -84,16 +76,5 @@ public final class SearchConditions {
         }
         SpanCondition condition = condition(find);
         return span -> condition.test(new RecordView(span, ""));
-    }
-
-    static SpanFilter filter(Find find) {
-        return new SpanFilter(
-                find.getService(),
-                find.getOperation(),
-                find.getRemoteService(),
-                find.getError(),
-                find.getMinDurationNanos(),
-                find.getMaxDurationNanos(),
-                find.getAttributesMap());
     }
 }

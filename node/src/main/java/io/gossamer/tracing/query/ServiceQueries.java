@@ -84,7 +84,7 @@ public final class ServiceQueries {
             BiConsumer<String, String> logWriters) {
         ServiceStatsReply.Builder reply = ServiceStatsReply.newBuilder();
         Deployment filter = filter(request);
-        SpanCounts counts = count(run, range, filter);
+        SpanCounts counts = new SpanCounts(run, range);
         if (!filter.equals(Deployment.NONE)) {
             counts.logged.clear(); // an access log names no deployment
         }
@@ -115,22 +115,19 @@ public final class ServiceQueries {
     }
 
     private void read(QueryRun run, SpanCounts counts, boolean summarized, Totals totals) {
+        if (summarized) {
+            totals.ask(run, counts.holders, counts.occupied());
+            SpanCopies.discount(run, counts, pairedSpansMax / 16.0, totals);
+            return;
+        }
         StatsScan.Sink sink = (range, id, tree) -> {
-            counts.forgetOldDeployments(tree);
             for (SpanNode span : tree.spans()) {
-                if (range.contains(span.startNanos) && (!summarized || counts.oldNodes.contains(span.host))) {
+                if (range.contains(span.startNanos)) {
                     totals.add(id, span);
                 }
             }
         };
-        if (summarized) {
-            totals.ask(run, counts.summarizingNodes(), counts.occupied());
-            SpanCopies.discount(run, counts, pairedSpansMax / 16.0, totals);
-        }
-        boolean whole = summarized
-                ? StatsScan.readOwn(run, counts.oldNodes, counts.oldMinutes, sink)
-                : new StatsScan(run, counts.occupied(), true, sink).read(counts.holders, 0, 1);
-        if (!whole) {
+        if (!new StatsScan(run, counts.occupied(), true, sink).read(counts.holders, 0, 1)) {
             run.warn("Not all spans could be counted in time, so the figures are too low. Choose a shorter range.");
         }
     }
@@ -169,7 +166,7 @@ public final class ServiceQueries {
     /** The whole map, or the calls to and from the request's service. */
     SpanMap map(QueryRun run, ServiceStatsRequest request, TimeRange range, long nowNanos) {
         Deployment filter = filter(request);
-        SpanCounts counts = count(run, range, filter);
+        SpanCounts counts = new SpanCounts(run, range);
         UnavailableServices unavailable = new UnavailableServices(run, filter);
         CallGraph graph = pair(run, counts, filter, unavailable);
 
@@ -224,7 +221,7 @@ public final class ServiceQueries {
         SpanCounts counts = new SpanCounts(run, range);
         Totals totals = new Totals(SpanTotalsRequest.getDefaultInstance());
         if (!counts.minutes.isEmpty()) {
-            totals.ask(run, counts.summarizingNodes(), counts.occupied());
+            totals.ask(run, counts.holders, counts.occupied());
         }
         Set<String> traced = new HashSet<>();
         totals.rows.keySet().forEach(key -> traced.add(key.service()));
@@ -310,15 +307,6 @@ public final class ServiceQueries {
             lastPaired = new Paired(range, version, filter, graph);
         }
         return graph;
-    }
-
-    private static SpanCounts count(QueryRun run, TimeRange range, Deployment filter) {
-        SpanCounts counts = new SpanCounts(run, range);
-        if (!counts.oldNodes.isEmpty() && !filter.equals(Deployment.NONE)) {
-            run.warn("Nodes that run release 0.2.0 cannot filter, so their spans are left out: "
-                    + Escape.truncate(String.join(", ", counts.oldNodes), 500) + ".");
-        }
-        return counts;
     }
 
     private static Deployment filter(ServiceStatsRequest request) {

@@ -35,7 +35,7 @@ final class SpanCopies {
         SpanCopies copies = new SpanCopies();
         StatsScan.sample(
                 run,
-                counts.summarizingNodes(),
+                counts.holders,
                 counts.occupied(),
                 counts.oneIn(spansMax),
                 (range, id, tree) -> tree.spans().stream()

@@ -3,9 +3,7 @@ package io.gossamer.tracing.query;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
-import io.gossamer.storage.trace.Deployment;
 import io.gossamer.telemetry.query.QueryRun;
-import io.gossamer.telemetry.spans.SpanTree;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +12,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** How many spans the mesh has in each minute of a range. Nodes answer from memory, so every statistics query starts with this. */
@@ -25,10 +22,6 @@ final class SpanCounts {
     final NavigableMap<Long, Long> minutes = new TreeMap<>();
     /** The nodes with spans in the range or next to it. */
     final Set<String> holders = new HashSet<>();
-    /** Those of the holders that run release 0.2.0, which has no summaries, and their spans. */
-    final Set<String> oldNodes = new TreeSet<>();
-
-    final NavigableMap<Long, Long> oldMinutes = new TreeMap<>();
 
     /** The nodes with requests from access logs in the range, and the first and last such minute of each. */
     final Map<String, List<Long>> logged = new HashMap<>();
@@ -51,12 +44,6 @@ final class SpanCounts {
             holders.add(node);
             if (minute >= range.firstMinute() && minute < range.endMinute()) {
                 minutes.merge(minute, spans, Long::sum);
-                if (!reply.getHasSummaries()) {
-                    oldMinutes.merge(minute, spans, Long::sum);
-                }
-            }
-            if (!reply.getHasSummaries()) {
-                oldNodes.add(node);
             }
         }));
     }
@@ -89,21 +76,6 @@ final class SpanCounts {
     int stepMinutes() {
         long extent = withLogged().endMinute() - 1 - withLogged().firstMinute();
         return extent <= 90 ? 1 : extent <= 12 * 60 ? 10 : 60;
-    }
-
-    /** Old nodes reveal the deployment only of the few spans that are read by id. A filter must not match just those. */
-    void forgetOldDeployments(SpanTree tree) {
-        if (!oldNodes.isEmpty()) {
-            tree.spans().stream()
-                    .filter(span -> oldNodes.contains(span.host))
-                    .forEach(span -> span.deployment = Deployment.NONE);
-        }
-    }
-
-    Set<String> summarizingNodes() {
-        Set<String> nodes = new HashSet<>(holders);
-        nodes.removeAll(oldNodes);
-        return nodes;
     }
 
     /** Changes when spans arrive or expire in these minutes, or in the two next to them, which supply parents and children. */

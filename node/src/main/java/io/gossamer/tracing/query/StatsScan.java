@@ -54,21 +54,7 @@ final class StatsScan {
 
     /** Reads any number of spans, given their counts by minute, a chunk at a time. False if some had to be left out. */
     static boolean readAll(QueryRun run, Set<String> nodes, NavigableMap<Long, Long> minutes, Sink sink) {
-        return readAll(run, nodes, minutes, true, sink);
-    }
 
-    /** Reads only what these nodes received themselves. A lookup by id would add their copies of other nodes' kept traces. */
-    static boolean readOwn(QueryRun run, Set<String> nodes, NavigableMap<Long, Long> minutes, Sink sink) {
-        return readAll(run, nodes, minutes, false, sink);
-    }
-
-    /** Reads one trace in {@code oneIn} from what these nodes received themselves, as far as one reply of each holds them. */
-    static void sample(QueryRun run, Set<String> nodes, TimeRange range, int oneIn, Sink sink) {
-        new StatsScan(run, range, true, false, sink).read(nodes, 0, oneIn, 0);
-    }
-
-    private static boolean readAll(
-            QueryRun run, Set<String> nodes, NavigableMap<Long, Long> minutes, boolean looksUp, Sink sink) {
         boolean whole = true;
         Long first = minutes.isEmpty() ? null : minutes.firstKey();
         while (first != null) {
@@ -85,12 +71,16 @@ final class StatsScan {
             TimeRange chunk = new TimeRange(first * TimeRange.MINUTE_NANOS, (last + 1) * TimeRange.MINUTE_NANOS);
             int partitions = (int) (1 + spans / CHUNK_SPANS);
             for (int partition = 0; partition < partitions; partition++) {
-                whole &= !run.isOverdue()
-                        && new StatsScan(run, chunk, false, looksUp, sink).read(nodes, partition, partitions);
+                whole &= !run.isOverdue() && new StatsScan(run, chunk, false, sink).read(nodes, partition, partitions);
             }
             first = minutes.higherKey(last);
         }
         return whole;
+    }
+
+    /** Reads one trace in {@code oneIn} from what these nodes received themselves, as far as one reply of each holds them. */
+    static void sample(QueryRun run, Set<String> nodes, TimeRange range, int oneIn, Sink sink) {
+        new StatsScan(run, range, true, false, sink).read(nodes, 0, oneIn, 0);
     }
 
     /** Reads the traces of one partition. False if some spans had to be left out. */

@@ -56,14 +56,8 @@ final class TraceQlSearch {
         context.forEach(condition -> conditions.add(find(condition).build()));
     }
 
-    /** Nodes of release 0.2.0 read only the fields besides {@code traceql}, and so name more candidates than they need to. */
     private static Find.Builder find(SpanCondition condition) {
-        return Find.newBuilder()
-                .setTraceql(condition.toString())
-                .setService(condition.service())
-                .setOperation(condition.operation())
-                .setError(condition.needsError())
-                .setMinDurationNanos(condition.minDurationNanos());
+        return Find.newBuilder().setTraceql(condition.toString());
     }
 
     TraceQlReply.Builder page(int limit, int spansPerSet) {

@@ -9,7 +9,6 @@ import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.telemetry.query.PageTokens;
 import io.gossamer.telemetry.query.QueryRun;
-import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,7 +19,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -61,7 +59,7 @@ public final class TraceSearch<T> {
     private final TimeRange range;
     private final Function<List<AssembledTrace>, Map<TraceId, T>> select;
     private final Map<Find, Predicate<SpanRecord>> tests = new HashMap<>();
-    private final Set<String> olderNodes = new TreeSet<>();
+
     private final Set<TraceId> checked = new HashSet<>();
     /** For conditions whose hits are all known: candidates outside these sets need not be assembled. */
     private final Map<Find, Set<TraceId>> complete = new HashMap<>();
@@ -103,7 +101,7 @@ public final class TraceSearch<T> {
             run.warn("The search stopped early, after checking " + search.checked.size()
                     + " traces. Load the next page or narrow the search.");
         }
-        search.warnOfOlderNodes();
+
         return results;
     }
 
@@ -115,21 +113,8 @@ public final class TraceSearch<T> {
                     return Map.of();
                 });
         search.search(true);
-        search.warnOfOlderNodes();
-        return search.stoppedEarly ? search.cursor.getResumeNanos() : 0;
-    }
 
-    private void warnOfOlderNodes() {
-        String nodes = Escape.truncate(String.join(", ", olderNodes), 500);
-        if (!nodes.isEmpty()
-                && conditions.stream()
-                        .anyMatch(find -> !find.getAttributeCondition().isEmpty())) {
-            run.warn("An older release runs on " + nodes
-                    + ", where only span and resource attributes are searched, and equality compares text.");
-        } else if (!nodes.isEmpty() && stoppedEarly) {
-            run.warn("An older release runs on " + nodes
-                    + " and cannot evaluate TraceQL, so its traces are checked one by one.");
-        }
+        return search.stoppedEarly ? search.cursor.getResumeNanos() : 0;
     }
 
     private Results<T> search(boolean firstPage) {
@@ -211,11 +196,7 @@ public final class TraceSearch<T> {
         for (Map.Entry<String, ShardReply> answer : run.askAll(request).entrySet()) {
             ShardReply reply = answer.getValue();
             reply.getWarningsList().forEach(run::warn);
-            if (SearchConditions.isUnknownToOlderNodes(condition)
-                    && !reply.getConditionsApplied()
-                    && !reply.getNoStore()) {
-                olderNodes.add(answer.getKey());
-            }
+
             if (reply.getUnreadBeforeNanos() > 0) {
                 frontier = earlier(frontier, new Position(reply.getUnreadBeforeNanos() - 1, FIRST_ID));
             }

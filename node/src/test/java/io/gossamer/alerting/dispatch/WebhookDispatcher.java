@@ -58,7 +58,7 @@ public final class WebhookDispatcher {
                 state.get(),
                 fallback,
                 leader ? OptionalLong.of(term) : OptionalLong.empty(),
-                new Dispatcher.Voters(true, true, Set.of(), Set.of()),
+                new Dispatcher.Voters(Set.of(), Set.of()),
                 state.get().stateNanos(),
                 nanos.getAsLong(),
                 0));

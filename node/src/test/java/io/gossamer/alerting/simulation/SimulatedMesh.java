@@ -265,7 +265,7 @@ final class SimulatedMesh implements Clock {
                     state.view(),
                     fallback,
                     OptionalLong.of(term),
-                    new Dispatcher.Voters(true, true, Set.of(), Set.of()),
+                    new Dispatcher.Voters(Set.of(), Set.of()),
                     time.now(monotonicNanos()),
                     monotonicNanos(),
                     wallMillis()));

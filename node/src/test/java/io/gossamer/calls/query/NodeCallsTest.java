@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
-import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.promql.model.Labels;
 import io.gossamer.promql.model.MemorySource;
@@ -253,19 +252,15 @@ class NodeCallsTest {
     }
 
     @Test
-    void silentAndOlderNodesAreNamed() {
+    void silentNodesAreNamed() {
         Unreached silent = Unreached.newBuilder()
                 .setNode(NodeRef.newBuilder().setName("c"))
                 .setReason("it is dead")
                 .build();
-        CallsReply reply = CallList.of(
-                CallsRequest.getDefaultInstance(),
-                new HostQuery.Replies<>(
-                        List.of(),
-                        List.of(silent),
-                        List.of(NodeRef.newBuilder().setName("d").build())));
+        CallsReply reply =
+                CallList.of(CallsRequest.getDefaultInstance(), new HostQuery.Replies<>(List.of(), List.of(silent)));
         assertThat(reply.getCoverage().getMissingList())
                 .extracting(QueryCoverage.Missing::getNode, QueryCoverage.Missing::getReason)
-                .containsExactly(tuple("c", "it is dead"), tuple("d", CallFailure.OLDER_VERSION));
+                .containsExactly(tuple("c", "it is dead"));
     }
 }

@@ -94,7 +94,7 @@ class ServerRowsTest {
         program("java", "b").setService("checkout");
         program("nginx", "a").setLogsRequests(true);
         program("Caddy", "b").setLogsRequests(true);
-        program("Apache", "a").addLogs("/var/log/apache2/access.log");
+        program("Apache", "a").setLogsRequests(true);
         assertThat(list(
                         pair("", "nginx@a", 1, 1),
                         pair("", "Apache@a", 1, 1),

@@ -91,7 +91,6 @@ public final class Windows {
                 Stream.of(nodes)
                         .map(node -> node.answer(request.build(), UnaryOperator.identity()))
                         .toList(),
-                List.of(),
                 List.of());
     }
 }

@@ -21,9 +21,9 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CapabilityGuardTest {
-    private static final int LAST_RELEASED_FIELD = 20;
+    private static final int LAST_RELEASED_FIELD = 204;
     private static final byte[] NEW_COMMAND =
-            UnknownFieldSet.newBuilder().mergeVarintField(59, 1).build().toByteArray();
+            UnknownFieldSet.newBuilder().mergeVarintField(210, 1).build().toByteArray();
     private final MembershipView view = new MembershipView(
             1,
             new NodeId(0, 1),
@@ -36,11 +36,11 @@ class CapabilityGuardTest {
     @Test
     void aNewCommandWaitsForEveryVoter() {
         assertThat(CapabilityGuard.refusal(NEW_COMMAND, voters(1, 2), view))
-                .hasValue("every voter must support 'security': upgrade n2");
+                .hasValue("every voter must support 'config-redaction': upgrade n2");
         assertThat(CapabilityGuard.refusal(NEW_COMMAND, voters(1, 3), view)).isPresent();
         assertThat(CapabilityGuard.refusal(NEW_COMMAND, voters(), view)).isPresent();
         assertThat(CapabilityGuard.refusal(NEW_COMMAND, voters(1), view)).isEmpty();
-        assertThat(Capability.SECURITY.membersLacking(view)).containsExactly("n2");
+        assertThat(Capability.CONFIG_REDACTION.membersLacking(view)).containsExactly("n2");
     }
 
     @Test
@@ -48,7 +48,7 @@ class CapabilityGuardTest {
         assertThat(CapabilityGuard.refusal(NEW_COMMAND, voters(1, 3), view))
                 .hasValue("this node has no contact with these voters: " + new NodeId(0, 3).shortText());
         assertThat(CapabilityGuard.refusal(NEW_COMMAND, voters(1, 2, 3), view))
-                .hasValue("every voter must support 'security': upgrade n2");
+                .hasValue("every voter must support 'config-redaction': upgrade n2");
     }
 
     @Test

@@ -38,17 +38,17 @@ class MemberAddressesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "192.0.2.1, true, false",
-        "192.0.2.2, true, true",
-        "192.0.2.3, false, false",
-        "127.0.0.1, false, false",
-        "198.51.100.2, true, true",
-        "198.51.100.9, false, false",
-        "203.0.113.7, true, true",
-        "2001:db8::1, true, false",
-        "2001:db8::2, false, false"
+        "192.0.2.1, true",
+        "192.0.2.2, true",
+        "192.0.2.3, false",
+        "127.0.0.1, false",
+        "198.51.100.2, true",
+        "198.51.100.9, false",
+        "203.0.113.7, true",
+        "2001:db8::1, true",
+        "2001:db8::2, false"
     })
-    void onlyAddressesOfMembersCount(String source, boolean member, boolean legacy) throws IOException {
+    void onlyAddressesOfMembersCount(String source, boolean member) throws IOException {
         MembershipView view = new MembershipView(
                 1,
                 new NodeId(1, 0),
@@ -63,6 +63,5 @@ class MemberAddressesTest {
         addresses.onGossip(9, "198.51.100.9");
         addresses.setVoters(List.of(new RaftView.Voter(new NodeId(5, 0), "", "[2001:db8::1]:7403")));
         assertThat(addresses.isMember(InetAddress.getByName(source))).isEqualTo(member);
-        assertThat(addresses.isLegacyMember(InetAddress.getByName(source))).isEqualTo(legacy);
     }
 }

@@ -6,9 +6,7 @@ import com.google.protobuf.ByteString;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
 import io.gossamer.control.SecurityTable;
-import io.gossamer.control.raft.CapabilityGuard;
 import io.gossamer.core.tls.Sha256;
-import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.RaftView;
 import io.gossamer.model.Tally;
@@ -81,11 +79,10 @@ class SecurityReplicaTest {
         assertThat(SecurityTable.isActive(CREATED.getTokens(0), 999)).isTrue();
         assertThat(SecurityTable.isActive(CREATED.getTokens(0), 1000)).isFalse();
         ControlState state = new ControlState(ControlLimits.SHIPPED, new Tally("control"));
-        assertThat(CapabilityGuard.requiredBy(state.snapshot())).isEmpty();
+
         state.apply(1, Command.newBuilder().setSecurity(CREATE).build().toByteArray());
         ControlState restored = new ControlState(ControlLimits.SHIPPED, new Tally("control"));
         restored.restore(1, state.snapshot());
         assertThat(restored.security()).isEqualTo(CREATED);
-        assertThat(CapabilityGuard.requiredBy(state.snapshot())).containsExactly(Capability.SECURITY);
     }
 }

@@ -8,7 +8,6 @@ import io.gossamer.core.tls.Sha256;
 import io.gossamer.proto.BrowserSession;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -53,8 +52,7 @@ class SessionsTest {
     }
 
     private Sessions start(String node) throws IOException {
-        return new Sessions(
-                seal, () -> singleSignOn, signOuts(node), new LegacySessions(directory.resolve(node)), now::get);
+        return new Sessions(seal, () -> singleSignOn, signOuts(node), now::get);
     }
 
     @Test
@@ -152,20 +150,5 @@ class SessionsTest {
             assertThat(sessions.find(cookie.substring(0, at))).isEmpty();
         }
         assertThat(sessions.find("gst_ä%")).isEmpty();
-    }
-
-    @Test
-    void aSessionOfAnEarlierReleaseWorksUntilItIsClosed() throws Exception {
-        String cookie = "gss_c1194a0e526eef320b3019b1775dcd853062956837e4395f896ef43d95bc168f";
-        Files.createDirectories(directory.resolve("n1/security"));
-        Files.writeString(
-                directory.resolve("n1/security/sessions"),
-                "0742071338d1877251add8560993bf6be713d88de0d30438ec9586d589ea2109 604801000 9b00d8942e7cb5b36f4c58c4e4226d9991fcc9a50dc7511aef80bae141893513 e3d51e08bcf9ec6ce0752d8b19d3f6b0f42a5a85583aa21c9cf5\n");
-        Sessions sessions = start("n1");
-        BrowserSession session = sessions.find(cookie).orElseThrow();
-        assertThat(session.getToken()).isEqualTo("gsm_secret");
-        assertThat(session.getExpiresUnixMillis()).isEqualTo(604_801_000);
-        sessions.close(session);
-        assertThat(start("n1").find(cookie)).isEmpty();
     }
 }

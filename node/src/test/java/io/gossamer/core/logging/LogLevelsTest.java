@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.gossamer.config.GossamerConfig;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -33,51 +30,6 @@ class LogLevelsTest {
         apply(Map.of());
         assertThat(own.getLevel()).as("it follows the root again").isNull();
         assertThat(library.getLevel()).as("as the log was set up").isEqualTo(Level.WARN);
-    }
-
-    @Test
-    void releasedLoggerNamesReachTheMovedClasses() {
-        apply(Map.of(
-                "io.gossamer.consensus",
-                "debug",
-                "io.gossamer.probe",
-                "error",
-                "io.gossamer.probe.peers",
-                "trace",
-                "io.gossamer.notify",
-                "warn",
-                "io.gossamer.api.Fanout",
-                "trace"));
-
-        assertThat(effective("control.raft.ratis.RaftAccess")).isEqualTo(Level.DEBUG);
-        assertThat(effective("control.service.Any")).isEqualTo(Level.INFO);
-        assertThat(effective("network.probe.loop.Any")).isEqualTo(Level.ERROR);
-        assertThat(effective("network.targets.probe.Any")).isEqualTo(Level.ERROR);
-        assertThat(effective("network.paths.checks.Any")).isEqualTo(Level.TRACE);
-        assertThat(effective("alerting.dispatch.Dispatcher")).isEqualTo(Level.WARN);
-        assertThat(effective("core.rpc.Fanout")).isEqualTo(Level.TRACE);
-        assertThat(effective("core.rpc.Other")).isEqualTo(Level.INFO);
-
-        apply(Map.of());
-        assertThat(effective("control.raft.ratis.RaftAccess")).isEqualTo(Level.INFO);
-    }
-
-    @Test
-    void releasedNamesInALogbackFileKeepTheirLevelsAndAppenders() {
-        LoggerContext context = new LoggerContext();
-        ListAppender<ILoggingEvent> file = new ListAppender<>();
-        context.getLogger("io.gossamer.gossip").setLevel(Level.TRACE);
-        context.getLogger("io.gossamer.gossip").addAppender(file);
-
-        MovedLoggers.adoptSettings(context);
-
-        Logger moved = context.getLogger("io.gossamer.core.membership.transport");
-        assertThat(moved.getLevel()).isEqualTo(Level.TRACE);
-        assertThat(moved.isAttached(file)).isTrue();
-    }
-
-    private static Level effective(String name) {
-        return ((Logger) LoggerFactory.getLogger("io.gossamer." + name)).getEffectiveLevel();
     }
 
     @Test

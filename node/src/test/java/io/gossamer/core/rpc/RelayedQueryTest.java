@@ -184,14 +184,6 @@ class RelayedQueryTest {
     }
 
     @Test
-    void releasedNodesAreCalledDirectly() {
-        view = view(SIZE, 2, 0);
-
-        assertThat(askAll().sum()).isEqualTo(SIZE);
-        assertThat(nodes.values()).allMatch(node -> node.tally.value("queries_relayed", "") == 0);
-    }
-
-    @Test
     void aMemberBehindARelayIsNamedWhenItDoesNotAnswer() {
         NodeId gone = view.members().stream()
                 .map(Member::id)

@@ -76,25 +76,11 @@ class KeptSectionsTest {
     }
 
     @Test
-    void missingSectionsAreRewrittenBeforeTheHistoryLosesThem() throws Exception {
-        add(1, NEW_SECTIONS);
-        while (history.getVersionsCount() < 10) {
-            assertThat(kept.dueForRewrite(history.build())).isEmpty();
-            add(0, TIMERS, "timers");
-        }
-        assertThat(kept.dueForRewrite(history.build())).contains(kept.current(history.build()));
-
-        add(1, TIMERS + NEW_SECTIONS);
-        assertThat(kept.dueForRewrite(history.build())).isEmpty();
-    }
-
-    @Test
-    void nothingIsRewrittenIfNothingIsMissing() throws Exception {
+    void nothingIsAddedIfNothingIsMissing() throws Exception {
         add(1, TIMERS);
         while (history.getVersionsCount() < 20) {
             MeshConfigRecord newest = add(0, TIMERS, "timers");
             assertThat(kept.current(history.build())).isEqualTo(newest);
-            assertThat(kept.dueForRewrite(history.build())).isEmpty();
         }
     }
 

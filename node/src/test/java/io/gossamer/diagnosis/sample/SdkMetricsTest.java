@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.MetricSample;
+import io.gossamer.storage.trace.OldMetrics;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
@@ -22,17 +23,18 @@ class SdkMetricsTest {
 
     private static void add(TraceStore store, String service, String name, String pool, long minute, double value)
             throws Exception {
-        store.appendMetric(new MetricSample(
-                Origin.of(service),
-                Metric.newBuilder()
-                        .setName(name)
-                        .setGauge(Gauge.getDefaultInstance())
-                        .build(),
-                NumberDataPoint.newBuilder()
-                        .addAttributes(Attributes.of("pool", pool))
-                        .setTimeUnixNano(START + minute * MINUTE)
-                        .setAsDouble(value)
-                        .build()));
+        OldMetrics.of(store)
+                .append(new MetricSample(
+                        Origin.of(service),
+                        Metric.newBuilder()
+                                .setName(name)
+                                .setGauge(Gauge.getDefaultInstance())
+                                .build(),
+                        NumberDataPoint.newBuilder()
+                                .addAttributes(Attributes.of("pool", pool))
+                                .setTimeUnixNano(START + minute * MINUTE)
+                                .setAsDouble(value)
+                                .build()));
     }
 
     @Test
@@ -59,7 +61,7 @@ class SdkMetricsTest {
                 add(store, "steady", "kafka.consumer.records_lag_max", "", minute, 5_000);
             }
 
-            assertThat(SdkMetrics.saturations(store, START + 2 * MINUTE, START + 4 * MINUTE))
+            assertThat(SdkMetrics.saturations(OldMetrics.of(store), START + 2 * MINUTE, START + 4 * MINUTE))
                     .extracting(each -> each.getService() + ": " + each.getCondition())
                     .containsExactlyInAnyOrder(
                             "full: its heap is 97% full after garbage collection",

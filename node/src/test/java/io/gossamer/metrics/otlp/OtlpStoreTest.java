@@ -6,15 +6,17 @@ import static io.gossamer.storage.trace.MetricOutcome.STORED;
 import static io.gossamer.storage.trace.MetricOutcome.TOO_NEW;
 import static io.gossamer.storage.trace.MetricOutcome.TOO_OLD;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
 import io.gossamer.promql.model.Labels;
 import io.gossamer.promql.model.Matcher;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.Points;
+import io.gossamer.storage.series.Points;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.MetricOutcome;
 import io.gossamer.storage.trace.MetricSample;
+import io.gossamer.storage.trace.OldMetrics;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.StoreLimits;
 import io.gossamer.storage.trace.TraceStore;
@@ -203,14 +205,14 @@ class OtlpStoreTest {
     private void assertSameAsReference() throws StorageException {
         assertThat(dump(metrics.store.reader(0).orElseThrow()))
                 .hasSizeGreaterThan(1_000)
-                .isEqualTo(dump(reference));
+                .isEqualTo(dump(OldMetrics.of(reference)));
     }
 
     @Test
     void pointsReadAsInTheReferenceDespiteRetriesAndRestarts() throws Exception {
         List<MetricSample> points = randomPoints(1, 1);
         for (MetricSample point : points) {
-            reference.appendMetric(point);
+            OldMetrics.of(reference).append(point);
         }
         for (int from = 0; from < points.size(); from += 150) {
             List<MetricSample> request = points.subList(from, Math.min(points.size(), from + 150));
@@ -229,7 +231,7 @@ class OtlpStoreTest {
     void theOrderOfArrivalDoesNotMatter() throws Exception {
         List<MetricSample> points = randomPoints(2, 1);
         for (MetricSample point : points) {
-            reference.appendMetric(point);
+            OldMetrics.of(reference).append(point);
         }
         Collections.shuffle(points, new Random(2));
         for (MetricSample point : points) {
@@ -241,7 +243,7 @@ class OtlpStoreTest {
     @Test
     void aMigrationCopiesEveryNanosecondOnceAndIgnoresLimits() throws Exception {
         for (MetricSample point : randomPoints(3, 1_000_000_000)) {
-            reference.appendMetric(point);
+            OldMetrics.of(reference).append(point);
         }
         metrics.seriesMax = 0;
         CompletableFuture<Void> failed = CompletableFuture.failedFuture(new IllegalStateException());
@@ -254,6 +256,27 @@ class OtlpStoreTest {
             metrics.store.migrate(reference, () -> true);
             assertSameAsReference();
         }
+    }
+
+    @Test
+    void aWideHistogramNeedsAShorterRange() throws Exception {
+        long now = NOW_MILLIS * 1_000_000;
+        HistogramDataPoint.Builder point = HistogramDataPoint.newBuilder().addBucketCounts(0);
+        for (int bound = 1; bound < 1000; bound++) {
+            point.addExplicitBounds(bound).addBucketCounts(0);
+        }
+        for (int minute = 1001; minute > 0; minute--) {
+            point.setTimeUnixNano(now - minute * 60L * SECOND);
+            metrics.append(List.of(new MetricSample(Origin.of("shop"), metric("wide", 3, true), point.build())));
+        }
+        MetricSource source = metrics.store.reader(0).orElseThrow();
+        List<Long> times = new ArrayList<>();
+
+        assertThatThrownBy(() -> dump(source)).hasMessageContaining("use a shorter one");
+        source.series(
+                name -> true,
+                series -> source.points(series.id(), now - 3_600 * SECOND, now, (each, nanos) -> times.add(nanos)));
+        assertThat(times).hasSize(60);
     }
 
     private static MetricSample gauge(String service, String name, long nanos, double value) {

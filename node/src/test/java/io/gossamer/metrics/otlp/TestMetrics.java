@@ -3,7 +3,7 @@ package io.gossamer.metrics.otlp;
 import io.gossamer.metrics.series.LocalSeries;
 import io.gossamer.metrics.series.SeriesConfig;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.SeriesLimits;
+import io.gossamer.storage.series.SeriesLimits;
 import io.gossamer.storage.trace.MetricOutcome;
 import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.time.Clock;

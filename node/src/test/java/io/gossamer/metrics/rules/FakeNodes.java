@@ -148,7 +148,6 @@ final class FakeNodes implements Nodes, Telemetry {
                         .map(name -> Unreached.newBuilder().setNode(ref(name)).build())
                         .toList(),
                 away.stream().map(FakeNodes::ref).toList(),
-                List.of(),
                 gone.stream().map(FakeNodes::ref).toList(),
                 away.stream().collect(Collectors.toMap(FakeNodes::ref, name -> absence)));
         afterRound.run();

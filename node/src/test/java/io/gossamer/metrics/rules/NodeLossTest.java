@@ -28,7 +28,7 @@ import io.gossamer.proto.RuleBatch;
 import io.gossamer.proto.RuleBatchReply;
 import io.gossamer.proto.Unreached;
 import io.gossamer.storage.database.StorageException;
-import io.gossamer.storage.internal.series.SeriesLimits;
+import io.gossamer.storage.series.SeriesLimits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -370,7 +370,7 @@ class NodeLossTest implements Nodes {
                 .map(node -> Unreached.newBuilder().setNode(node).build())
                 .toList();
         countCall();
-        return CompletableFuture.completedFuture(new Round(replies, failed, down, List.of(), gone, Map.of()));
+        return CompletableFuture.completedFuture(new Round(replies, failed, down, gone, Map.of()));
     }
 
     private record HostShard(String name, SeriesSource source) implements Shard {

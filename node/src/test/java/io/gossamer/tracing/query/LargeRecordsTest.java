@@ -1,16 +1,13 @@
 package io.gossamer.tracing.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.gossamer.core.time.TimeRange;
 import io.gossamer.logs.query.LogShard;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Ids;
 import io.gossamer.storage.trace.LogEntry;
-import io.gossamer.storage.trace.MetricSample;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.StoreLimits;
@@ -18,9 +15,6 @@ import io.gossamer.storage.trace.TraceId;
 import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.opentelemetry.proto.logs.v1.LogRecord;
-import io.opentelemetry.proto.metrics.v1.Histogram;
-import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
-import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.file.Path;
 import java.util.List;
@@ -98,26 +92,5 @@ class LargeRecordsTest {
         assertThat(reply.getTruncated()).isTrue();
         assertThat(store.keep(List.of(TRACE))).isEqualTo(12);
         assertThat(store.usage().keptSpans()).isEqualTo(12);
-    }
-
-    @Test
-    void aWideHistogramNeedsAShorterRange() throws Exception {
-        Metric metric = Metric.newBuilder()
-                .setName("wide")
-                .setHistogram(Histogram.getDefaultInstance())
-                .build();
-        HistogramDataPoint.Builder point = HistogramDataPoint.newBuilder().addBucketCounts(0);
-        for (int bound = 1; bound < 1000; bound++) {
-            point.addExplicitBounds(bound).addBucketCounts(0);
-        }
-        for (int minute = 1; minute <= 1001; minute++) {
-            store.appendMetric(new MetricSample(
-                    Origin.of("shop"),
-                    metric,
-                    point.setTimeUnixNano(NOW - minute * TimeRange.MINUTE_NANOS).build()));
-        }
-        long series = store.series().get(0).id();
-        assertThatThrownBy(() -> store.points(series, 0, NOW)).hasMessageContaining("use a shorter one");
-        assertThat(store.points(series, NOW - 60 * TimeRange.MINUTE_NANOS, NOW)).hasSize(60);
     }
 }

@@ -10,6 +10,7 @@ import io.gossamer.proto.AppMetricsReply;
 import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.storage.trace.MetricOutcome;
 import io.gossamer.storage.trace.MetricSample;
+import io.gossamer.storage.trace.OldMetrics;
 import io.gossamer.storage.trace.Origin;
 import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
@@ -60,9 +61,8 @@ class MetricArithmeticTest {
             throws Exception {
         Metric.Builder metric = Metric.newBuilder().setName(name);
         metric.getSumBuilder().setIsMonotonic(monotonic).setAggregationTemporalityValue(delta ? 1 : 2);
-        mesh.stores
-                .get("n1")
-                .appendMetric(new MetricSample(
+        OldMetrics.of(mesh.stores.get("n1"))
+                .append(new MetricSample(
                         Origin.of("shop"),
                         metric.build(),
                         NumberDataPoint.newBuilder()
@@ -102,7 +102,7 @@ class MetricArithmeticTest {
         Arrays.stream(counts).forEach(point.getPositiveBuilder().setOffset(offset)::addBucketCounts);
         Metric.Builder metric = Metric.newBuilder().setName(name);
         metric.getExponentialHistogramBuilder().setAggregationTemporalityValue(delta ? 1 : 2);
-        mesh.stores.get("n1").appendMetric(new MetricSample(Origin.of("shop"), metric.build(), point.build()));
+        OldMetrics.of(mesh.stores.get("n1")).append(new MetricSample(Origin.of("shop"), metric.build(), point.build()));
     }
 
     private static int index(double value, int scale) {
@@ -198,7 +198,7 @@ class MetricArithmeticTest {
                 .addAllExplicitBounds(List.of(10.0, 30.0))
                 .addAllBucketCounts(List.of(low, high, 0L))
                 .build();
-        mesh.stores.get("n1").appendMetric(new MetricSample(Origin.of("shop"), metric.build(), point));
+        OldMetrics.of(mesh.stores.get("n1")).append(new MetricSample(Origin.of("shop"), metric.build(), point));
     }
 
     @Test
@@ -376,7 +376,7 @@ class MetricArithmeticTest {
                     .addAllExplicitBounds(List.of(1.0, 2.0))
                     .addAllBucketCounts(List.of(0L, 10L * minute, 0L))
                     .build();
-            mesh.stores.get("n1").appendMetric(new MetricSample(Origin.of("shop"), metric.build(), point));
+            OldMetrics.of(mesh.stores.get("n1")).append(new MetricSample(Origin.of("shop"), metric.build(), point));
         }
 
         assertThat(points("latency", 0, 600))
@@ -411,8 +411,8 @@ class MetricArithmeticTest {
                     .setTimeUnixNano(nanos(second))
                     .setAsInt(99 - second)
                     .build();
-            outcomes.add(
-                    mesh.stores.get("n1").appendMetric(new MetricSample(Origin.of("shop"), metric.build(), falling)));
+            outcomes.add(OldMetrics.of(mesh.stores.get("n1"))
+                    .append(new MetricSample(Origin.of("shop"), metric.build(), falling)));
         }
         assertThat(outcomes).endsWith(MetricOutcome.STORED, MetricOutcome.TOO_MANY_RESETS);
     }

@@ -192,10 +192,7 @@ final class ServiceStatsPropertyTest {
     }
 
     private void check(String when) throws Exception {
-        mesh.old.clear();
-        if (random.nextInt(3) == 0) {
-            mesh.old.add(NODES.get(random.nextInt(3)));
-        }
+
         long from = TestSpan.BASE_NANOS + (random.nextInt(12) - 1) * MINUTE + random.nextInt(3) - 1;
         long to = from + (1 + random.nextInt(14)) * MINUTE;
         ServiceStatsRequest.Builder request = ServiceStatsRequest.newBuilder()
@@ -204,14 +201,12 @@ final class ServiceStatsPropertyTest {
                 .setService(random.nextBoolean() ? "" : "S" + random.nextInt(3))
                 .setEnvironment(random.nextInt(3) == 0 ? "staging" : "")
                 .setVersion(random.nextInt(4) == 0 ? "v1" : "");
-        boolean filtered = !(request.getEnvironment() + request.getVersion()).isEmpty();
         List<Held> matching = held().stream()
                 .filter(held -> minute(held) >= from / MINUTE && minute(held) * MINUTE < to)
                 .filter(held -> request.getService().isEmpty()
                         || request.getService().equalsIgnoreCase(held.span().service()))
                 .filter(held -> has(held, "deployment.environment.name", request.getEnvironment()))
                 .filter(held -> has(held, "service.version", request.getVersion()))
-                .filter(held -> !filtered || !mesh.old.contains(held.node()))
                 .toList();
         List<Held> requests = matching.stream()
                 .filter(held -> held.span().parentId() == 0
@@ -221,11 +216,9 @@ final class ServiceStatsPropertyTest {
         boolean one = !request.getService().isEmpty();
         for (int pairedSpansMax : List.of(0, 1_000_000)) {
             ServiceStatsReply reply = mesh.stats(request, pairedSpansMax);
-            String what = when + ", pairing up to " + pairedSpansMax + ", old " + mesh.old + ", " + request;
+            String what = when + ", pairing up to " + pairedSpansMax + ", " + request;
             assertThat(reply.getCoverage().getMissingList()).as(what).isEmpty();
-            assertThat(reply.getCoverage().getWarningsList())
-                    .as(what)
-                    .allMatch(warning -> filtered && warning.contains("0.2.0"));
+            assertThat(reply.getCoverage().getWarningsList()).as(what).isEmpty();
             compare(what, reply.getServicesList(), RequestStats::getService, requests, held -> held.span()
                     .service());
             compare(
@@ -323,7 +316,7 @@ final class ServiceStatsPropertyTest {
     }
 
     private void checkMerging() {
-        mesh.old.clear();
+
         for (SpanTotalsRequest.Builder view : List.of(
                 SpanTotalsRequest.newBuilder().setCalls(true),
                 SpanTotalsRequest.newBuilder().setService("s1"))) {

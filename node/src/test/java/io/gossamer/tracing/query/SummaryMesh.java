@@ -12,14 +12,13 @@ import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.telemetry.query.Shards;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Three real stores whose nodes can restart, go down, or answer as release 0.2.0 does. */
+/** Three real stores whose nodes can restart or go down. */
 final class SummaryMesh implements Shards, AutoCloseable {
     static final long NOW_MILLIS = TestMesh.NOW_MILLIS;
 
@@ -27,7 +26,6 @@ final class SummaryMesh implements Shards, AutoCloseable {
     /** With the reason. */
     final Map<String, String> down = new HashMap<>();
 
-    final Set<String> old = new HashSet<>();
     final TraceQueries queries = new TraceQueries(this, () -> NOW_MILLIS, () -> 0);
     /** The clock by which the stores seal and expire segments. */
     long storeMillis = NOW_MILLIS;
@@ -76,20 +74,13 @@ final class SummaryMesh implements Shards, AutoCloseable {
     public Replies ask(Set<String> nodes, ShardRequest request) {
         Replies replies = new Replies(new HashMap<>(), new HashMap<>());
         for (String node : nodes) {
-            boolean isOld = old.contains(node);
+
             if (down.containsKey(node)) {
                 replies.failures().put(node, down.get(node));
-            } else if (isOld && (request.hasTotals() || request.hasRosters() || request.hasLinksTo())) {
-                replies.failures().put(node, "this node does not support the query");
             } else {
-                ShardRequest.Builder known = request.toBuilder();
-                if (isOld && request.hasScan()) {
-                    known.getScanBuilder().clearMapColumns();
-                }
-                ShardReply reply = shards.get(node).read(known.build());
+                ShardReply reply = shards.get(node).read(request);
                 replyBytes += reply.getSerializedSize();
-                replies.answers()
-                        .put(node, isOld ? reply.toBuilder().clearHasSummaries().build() : reply);
+                replies.answers().put(node, reply);
             }
         }
         return replies;

@@ -100,7 +100,7 @@ final class LogScanner<S> implements ParallelScan.Reader<LogScanner.Block> {
     }
 
     private void addBlocks(SegmentLog log, long base, List<Block> blocks) throws IOException {
-        for (SegmentRef ref : scan.trace == null ? log.segments(List.of()) : log.segmentsOf(Set.of(scan.trace))) {
+        for (SegmentRef ref : scan.trace == null ? log.segments() : log.segmentsOf(Set.of(scan.trace))) {
             SegmentInfo info = ref.info();
             long first = base + ((long) info.id << 32);
             if (base == 0) {

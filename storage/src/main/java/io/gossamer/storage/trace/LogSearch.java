@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the released methods that take a {@link LogFilter}: a scan that keeps the newest matching entries. */
+/** Serves the methods that take a {@link LogFilter}: a scan that keeps the newest matching entries. */
 final class LogSearch extends LogScan<Origin> {
     private final LogFilter filter;
     private final Predicate<LogEntry> condition;
@@ -30,7 +30,7 @@ final class LogSearch extends LogScan<Origin> {
 
     @Override
     public @Nullable Origin select(Origin origin) {
-        return SpanSearch.nameMatches(filter.service(), origin.service()) ? origin : null;
+        return filter.service().isEmpty() || filter.service().equalsIgnoreCase(origin.service()) ? origin : null;
     }
 
     @Override

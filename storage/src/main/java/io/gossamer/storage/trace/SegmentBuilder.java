@@ -297,10 +297,6 @@ final class SegmentBuilder {
         return NestedTerms.marked(terms, termCount);
     }
 
-    boolean hasTerm(long term) {
-        return Arrays.stream(terms, 0, termCount).anyMatch(each -> each == term);
-    }
-
     long[] traceHashes() {
         return traces.keys();
     }

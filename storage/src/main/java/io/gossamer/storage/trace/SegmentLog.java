@@ -333,15 +333,13 @@ final class SegmentLog {
         return all;
     }
 
-    /** Returns the segments in arrival order, leaving out the open one if it lacks one of the terms. */
-    synchronized List<SegmentRef> segments(List<Long> wanted) throws IOException {
+    /** Returns the segments in arrival order. */
+    synchronized List<SegmentRef> segments() throws IOException {
         if (sealedList == null) {
             sealedList = new ArrayList<>(sealed.values());
         }
         List<SegmentRef> all = new ArrayList<>(sealedList);
-        if (wanted.isEmpty() || wanted.stream().allMatch(open::hasTerm)) {
-            all.add(snapshotOfOpen());
-        }
+        all.add(snapshotOfOpen());
         return all;
     }
 

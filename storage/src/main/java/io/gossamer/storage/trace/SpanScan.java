@@ -97,7 +97,7 @@ public final class SpanScan {
         }
         List<SegmentRef> segments = new ArrayList<>();
         for (SegmentLog log : withKept ? List.of(recent, kept) : List.of(recent)) {
-            segments.addAll(trace == null ? log.segments(List.of()) : log.segmentsOf(Set.of(trace)));
+            segments.addAll(trace == null ? log.segments() : log.segmentsOf(Set.of(trace)));
         }
         segments.removeIf(ref -> !mayMatch(ref.info()));
         segments.sort((a, b) -> Long.compare(b.info().maxStart, a.info().maxStart));

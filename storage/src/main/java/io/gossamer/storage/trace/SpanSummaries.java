@@ -156,7 +156,7 @@ public final class SpanSummaries {
                     }));
         }
         return guard.call(() -> {
-            for (SegmentRef segment : log.segments(List.of())) {
+            for (SegmentRef segment : log.segments()) {
                 if (overlaps.test(segment.info())) {
                     SpanGrouper.read(segment, wanted, visitor);
                 }
@@ -212,7 +212,7 @@ public final class SpanSummaries {
 
     /** Newest first. The open segment is a block by itself. */
     private List<Block> blocks() throws IOException {
-        List<SegmentRef> segments = log.segments(List.of());
+        List<SegmentRef> segments = log.segments();
         int end = segments.size() - 1;
         int newest = segments.get(end).info().id / SummaryBlock.SEGMENTS;
         List<Block> blocks = new ArrayList<>(List.of(new Block(List.of(segments.get(end)), false)));

@@ -35,7 +35,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +47,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Thread-safe and blocking; it starts no Java thread. Time ranges are [from, to) in Unix nanoseconds.
  */
-public final class TraceStore implements MetricSource, AutoCloseable {
+public final class TraceStore implements AutoCloseable {
     /** {@link #get} refuses to load more than this many records at once. */
     public static final int RECORDS_PER_READ_MAX = 250_000;
 
@@ -78,7 +77,7 @@ public final class TraceStore implements MetricSource, AutoCloseable {
     }
 
     private final ReentrantReadWriteLock lifecycle = new ReentrantReadWriteLock();
-    private final TraceDatabase database;
+    final TraceDatabase database;
     private final Path directory;
     private final LongSupplier wallMillis;
     private final RetentionClock clock;
@@ -208,13 +207,6 @@ public final class TraceStore implements MetricSource, AutoCloseable {
         };
     }
 
-    public MetricOutcome appendMetric(MetricSample sample) throws StorageException {
-        return call(() -> {
-            retention.beforeWrite(limits);
-            return metrics.append(sample, clock.expiryMillis(), limits);
-        });
-    }
-
     /** Returns the spans of those traces that are stored here, in either tier. Identical spans appear once. */
     public Map<TraceId, List<SpanRecord>> get(Collection<TraceId> traces) throws StorageException {
         Set<Telemetry> distinct = new LinkedHashSet<>();
@@ -335,24 +327,6 @@ public final class TraceStore implements MetricSource, AutoCloseable {
         }
     }
 
-    /** Returns the newest {@code limit} traces with a matching span that starts in the range, and any that tie with the last. */
-    public List<TraceHit> find(SpanFilter filter, long from, long to, int limit) throws StorageException {
-        return find(new SpanSearch(filter, from, to, limit, null));
-    }
-
-    /**
-     * Returns at most {@code limit} traces, ordered by time and then by id, so that any number with one timestamp can be paged through.
-     * At the last nanosecond of the range, ids below {@code firstId} are left out.
-     */
-    public List<TraceHit> findPage(SpanFilter filter, long from, long to, int limit, TraceId firstId)
-            throws StorageException {
-        return find(new SpanSearch(filter, from, to, limit, firstId));
-    }
-
-    private List<TraceHit> find(SpanSearch search) throws StorageException {
-        return call(() -> search.run(newestFirst(recent.segments(search.terms()), kept.segments(search.terms()))));
-    }
-
     /** Returns the newest matching log entries, newest first. */
     public List<LogEntry> logs(LogFilter filter, long from, long to, int limit) throws StorageException {
         return logs(filter, entry -> true, from, to, limit);
@@ -379,7 +353,7 @@ public final class TraceStore implements MetricSource, AutoCloseable {
         scanLogs(new LogSearch(filter, keepNone, from, to, 1));
     }
 
-    /** Runs a scan of logs. Like its argument, this method is internal. */
+    /** Runs a scan of logs. */
     public void scanLogs(LogScan<?> scan) throws StorageException {
         run(() -> new LogScanner<>(scan, eraser.pending()).run(recent, kept));
     }
@@ -406,18 +380,11 @@ public final class TraceStore implements MetricSource, AutoCloseable {
         }
     }
 
-    private static List<SegmentRef> newestFirst(List<SegmentRef> some, List<SegmentRef> others) {
-        List<SegmentRef> all = new ArrayList<>(some);
-        all.addAll(others);
-        all.sort((a, b) -> Long.compare(b.info().maxStart, a.info().maxStart));
-        return all;
-    }
-
     /** Visits the recent spans that overlap the range, in arrival order. Kept copies are left out, so that sampling does not bias statistics. */
     public void scan(long from, long to, Consumer<SpanSummary> visitor) throws StorageException {
         long start = Math.max(0, from);
         run(() -> {
-            for (SegmentRef ref : recent.segments(List.of())) {
+            for (SegmentRef ref : recent.segments()) {
                 if (ref.info().spans > 0 && ref.info().hasStartIn(start - ref.info().maxDuration, to)) {
                     ref.read(row -> {
                         while (row.next()) {
@@ -444,7 +411,7 @@ public final class TraceStore implements MetricSource, AutoCloseable {
 
     /** Visits part of the recent records that start in the ranges, at a cost that does not grow with their number. */
     public void sample(SegmentSample sample) throws StorageException {
-        run(() -> sample.read(recent.segments(List.of()), eraser::isDeleted));
+        run(() -> sample.read(recent.segments(), eraser::isDeleted));
     }
 
     /** Streams the recent spans and logs of the traces. Records of a trace that is no longer {@code wanted} are not decoded. */
@@ -460,7 +427,7 @@ public final class TraceStore implements MetricSource, AutoCloseable {
     /** Counts recent spans by the epoch minute of their start, for every minute that overlaps the range. Reads no disk. */
     public NavigableMap<Long, Long> spansPerMinute(long from, long to) throws StorageException {
         NavigableMap<Long, Long> counts = new TreeMap<>();
-        for (SegmentRef ref : call(() -> recent.segments(List.of()))) {
+        for (SegmentRef ref : call(() -> recent.segments())) {
             for (long minute : ref.info().spansPerMinute.keys()) {
                 if (minute >= from / SegmentInfo.MINUTE_NANOS && minute * SegmentInfo.MINUTE_NANOS < to) {
                     counts.merge(minute, (long) ref.info().spansPerMinute.get(minute), Long::sum);
@@ -477,26 +444,9 @@ public final class TraceStore implements MetricSource, AutoCloseable {
         return List.copyOf(names);
     }
 
-    public List<MetricSeries> series() throws StorageException {
-        List<MetricSeries> all = new ArrayList<>();
-        series(name -> true, all::add);
-        return all;
-    }
-
-    /** Streams the series of the wanted metric names. The visitor may read points. */
-    @Override
-    public void series(Predicate<String> names, MetricSeries.Visitor visitor) throws StorageException {
-        for (long id : metrics.seriesIds()) {
-            Optional<MetricSeries> series = call(() -> metrics.series(id, names));
-            if (series.isPresent()) {
-                visitor.visit(series.get());
-            }
-        }
-    }
-
     /** Streams the metric points from the hour of a time on, as they were received: hour by hour, each series in order of time. */
     public void metricSamples(long sinceMillis, MetricSource.SampleVisitor visitor) throws StorageException {
-        long[] ids = metrics.seriesIds();
+        List<Long> ids = call(metrics::seriesIds);
         int first = nextMetricHour((int) (sinceMillis / 3_600_000));
         for (int hour = first; hour != Integer.MAX_VALUE; hour = nextMetricHour(hour + 1)) {
             int current = hour;
@@ -513,19 +463,6 @@ public final class TraceStore implements MetricSource, AutoCloseable {
         return call(() -> metrics.firstHourFrom(hour));
     }
 
-    public List<MetricPoint> points(long seriesId, long from, long to) throws StorageException {
-        List<MetricPoint> points = new ArrayList<>();
-        points(seriesId, from, to, (point, timeNanos) -> points.add(point));
-        return points;
-    }
-
-    /** Streams the points of a series by minute, each with its own time. */
-    @Override
-    public void points(long seriesId, long from, long to, ObjLongConsumer<MetricPoint> visitor)
-            throws StorageException {
-        run(() -> metrics.points(seriesId, from, to, visitor));
-    }
-
     /**
      * Returns the first recent spans that start in the range, ordered by start and then by position. Of those that start at {@code from},
      * positions up to {@code afterPosition} are left out.
@@ -533,7 +470,7 @@ public final class TraceStore implements MetricSource, AutoCloseable {
     public <T> List<SpanPage.Entry<T>> earliest(
             long from, long afterPosition, long to, int limit, Function<SpanSummary, T> mapper)
             throws StorageException {
-        return call(() -> new SpanPage<>(from, afterPosition, to, limit, mapper).read(recent.segments(List.of())));
+        return call(() -> new SpanPage<>(from, afterPosition, to, limit, mapper).read(recent.segments()));
     }
 
     /** Reads up to {@code limit} records from a position, which is zero or came from this store. Positions survive restarts. */
@@ -610,7 +547,7 @@ public final class TraceStore implements MetricSource, AutoCloseable {
     /** Counts the records from a position to the end. */
     public long remaining(Tier tier, long position) throws StorageException {
         long count = 0;
-        for (SegmentRef ref : call(() -> log(tier).segments(List.of()))) {
+        for (SegmentRef ref : call(() -> log(tier).segments())) {
             if (ref.info().id >= segmentOf(position) && (tier == Tier.KEPT || !recent.isMoved(ref.info().id))) {
                 count += ref.info().rows() - (ref.info().id == segmentOf(position) ? (int) position : 0);
             }
@@ -670,14 +607,12 @@ public final class TraceStore implements MetricSource, AutoCloseable {
     public Usage usage() throws StorageException {
         return call(() -> {
             List<SegmentInfo> infos =
-                    recent.segments(List.of()).stream().map(SegmentRef::info).toList();
+                    recent.segments().stream().map(SegmentRef::info).toList();
             return new Usage(
                     retention.diskBytes(),
                     infos.stream().mapToLong(info -> info.spans).sum(),
                     infos.stream().mapToLong(info -> info.logs).sum(),
-                    kept.segments(List.of()).stream()
-                            .mapToLong(ref -> ref.info().spans)
-                            .sum(),
+                    kept.segments().stream().mapToLong(ref -> ref.info().spans).sum(),
                     infos.stream()
                             .filter(info -> !recent.isMoved(info.id))
                             .findFirst()

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.protobuf.ByteString;
 import io.gossamer.storage.database.TableFiles;
 import io.gossamer.time.Clock;
+import io.gossamer.wire.internal.ByteSink;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.metrics.v1.Gauge;
 import io.opentelemetry.proto.metrics.v1.Metric;
@@ -15,6 +16,7 @@ import io.opentelemetry.proto.trace.v1.Span;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -99,18 +101,37 @@ class TraceStoreFaultsTest {
         store.appendSpans(List.of(span(service, trace, "op", 0)));
     }
 
-    private MetricOutcome gauge(String service, String name) throws Exception {
+    /** One point, as release 0.3 stored it. */
+    private void oldGauge() throws Exception {
         Metric metric = Metric.newBuilder()
-                .setName(name)
+                .setName("queue")
                 .setGauge(Gauge.getDefaultInstance())
                 .build();
-        return store.appendMetric(new MetricSample(
-                Origin.of(service),
-                metric,
+        int hour = (int) (START_MILLIS / 3_600_000);
+        TraceDatabase database = store.database;
+        database.put(
+                database.metrics,
+                MetricStore.seriesKey(1),
+                new ByteSink()
+                        .varint(hour)
+                        .bytes(metric.toByteArray())
+                        .bytes(new byte[0])
+                        .bytes(Origin.of("shop").encode())
+                        .toArray());
+        database.put(
+                database.metrics,
+                MetricStore.pointKey(hour, 1, 0),
                 NumberDataPoint.newBuilder()
                         .setTimeUnixNano(START_MILLIS * 1_000_000)
                         .setAsInt(1)
-                        .build()));
+                        .build()
+                        .toByteArray());
+    }
+
+    private List<MetricSample> oldPoints() throws Exception {
+        List<MetricSample> points = new ArrayList<>();
+        store.metricSamples(0, points::addAll);
+        return points;
     }
 
     @Test
@@ -118,7 +139,7 @@ class TraceStoreFaultsTest {
         add("shop", 1);
         add("shop", 2);
         store.keep(List.of(id(2)));
-        gauge("shop", "queue");
+        oldGauge();
         for (int days : new int[] {40, -40}) {
             stepMillis = Duration.ofDays(days).toMillis();
             run(Duration.ofSeconds(10));
@@ -133,10 +154,12 @@ class TraceStoreFaultsTest {
         run(Duration.ofHours(2));
         List<TraceId> all = List.of(id(1), id(2), id(3), id(60), id(140));
         assertThat(store.get(all)).hasSize(5);
-        assertThat(store.points(store.series().get(0).id(), 0, Long.MAX_VALUE)).hasSize(1);
+        assertThat(oldPoints()).hasSize(1);
 
         run(Duration.ofDays(3));
         assertThat(store.get(all)).containsOnlyKeys(id(2));
+        assertThat(oldPoints()).isEmpty();
+        assertThat(new MetricStore(store.database).seriesIds()).isEmpty();
     }
 
     @Test
@@ -154,7 +177,7 @@ class TraceStoreFaultsTest {
     /** Three table files of 100 traces each, an open segment, a pin and a metric. */
     private void fill() throws Exception {
         store.setPinned(id(7), true);
-        gauge("shop", "queue");
+        oldGauge();
         for (int trace = 1; trace <= 310; trace++) {
             store.appendSpans(List.of(span("shop", trace, "op", 1_000)));
             if (trace % 100 == 0) {
@@ -201,7 +224,7 @@ class TraceStoreFaultsTest {
                         .as(family)
                         .isGreaterThanOrEqualTo(family.equals("recent") ? 210 : family.equals("journal") ? 300 : 310);
                 assertThat(store.pinned()).containsExactly(id(7));
-                assertThat(store.series()).hasSize(family.equals("metrics") ? 0 : 1);
+                assertThat(oldPoints()).hasSize(family.equals("metrics") ? 0 : 1);
                 assertThat(store.damage().orElseThrow()).contains("rebuilt with " + found() + " spans");
                 add("shop", 999);
                 assertThat(store.contains(id(999))).isTrue();
@@ -273,22 +296,12 @@ class TraceStoreFaultsTest {
     }
 
     @Test
-    void aFloodOfNamesOrSeriesLeavesRoomForOthers() throws Exception {
+    void aFloodOfNamesLeavesRoomForOthers() throws Exception {
         add("quiet", 1);
         store.appendSpans(IntStream.range(2, 12_000)
                 .mapToObj(i -> span("noisy", i, "x".repeat(1_000) + i, 0))
                 .toList());
         assertThat(store.names()).hasSizeLessThan(7_000).contains(new SpanName("quiet", "op", ""));
-
-        for (int i = 0; i < 10; i++) {
-            gauge("noisy", "m" + i);
-        }
-        assertThat(gauge("noisy", "more")).isEqualTo(MetricOutcome.SERIES_LIMIT);
-        close();
-        open();
-        for (int i = 0; i < 10; i++) {
-            assertThat(gauge("quiet", "m" + i)).isEqualTo(i < 5 ? MetricOutcome.STORED : MetricOutcome.SERIES_LIMIT);
-        }
     }
 
     @Test

@@ -6,23 +6,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
-import io.opentelemetry.proto.metrics.v1.ExponentialHistogramDataPoint;
-import io.opentelemetry.proto.metrics.v1.Metric;
-import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -162,29 +157,7 @@ class TraceStoreTest {
                 TraceId trace = all.get(i).traceId();
                 assertThat(store.get(List.of(trace))).isEqualTo(Map.of(trace, expected.get(trace)));
             }
-            assertFinds(all, SpanFilter.ANY, span -> true);
-            assertFinds(
-                    all,
-                    SpanFilter.ANY.withService("WEB").withOperation("op1"),
-                    span -> span.service().equals("Web")
-                            && span.span().getName().equals("op1"));
-            assertFinds(all, SpanFilter.ANY.withError(), SpanRecord::error);
-            assertFinds(all, SpanFilter.ANY.withAttribute("exception", ""), SpanRecord::error);
-            assertFinds(
-                    all,
-                    SpanFilter.ANY.withAttribute("user", "7"),
-                    span -> span.span().getAttributes(0).getValue().getIntValue() == 7);
-            assertFinds(all, SpanFilter.ANY.withAttribute("service.name", "db"), span -> span.service()
-                    .equals("db"));
-            assertFinds(
-                    all,
-                    SpanFilter.ANY.withDuration(5000, 9000),
-                    span -> span.durationNanos() >= 5000 && span.durationNanos() <= 9000);
-            for (String zone : ZONES) {
-                assertFinds(all, SpanFilter.ANY.withAttribute("zone", zone), span -> Attributes.text(
-                                span.span().getAttributesList(), "zone")
-                        .equals(zone));
-            }
+
             List<Long> scanned = new ArrayList<>();
             store.scan(0, Long.MAX_VALUE, span -> scanned.add(span.spanId()));
             assertThat(scanned).isEqualTo(all.stream().map(SpanRecord::spanId).toList());
@@ -195,26 +168,6 @@ class TraceStoreTest {
             assertThat(store.names()).hasSize(15);
             reopen();
         }
-    }
-
-    private void assertFinds(List<SpanRecord> all, SpanFilter filter, Predicate<SpanRecord> matches) throws Exception {
-        long to = START + 150_000_000_000L;
-        Map<TraceId, Long> newest = all.stream()
-                .filter(matches)
-                .filter(span -> span.startNanos() < to)
-                .collect(Collectors.toMap(SpanRecord::traceId, SpanRecord::startNanos, Math::max));
-        long last = newest.values().stream()
-                .sorted(Comparator.reverseOrder())
-                .limit(10)
-                .min(Long::compare)
-                .orElseThrow();
-        newest.values().removeIf(start -> start < last);
-        List<TraceHit> hits = store.find(filter, 0, to, 10);
-        assertThat(hits)
-                .isSortedAccordingTo(
-                        Comparator.comparingLong(TraceHit::startNanos).reversed());
-        assertThat(hits.stream().collect(Collectors.toMap(TraceHit::traceId, TraceHit::startNanos)))
-                .isEqualTo(newest);
     }
 
     @Test
@@ -334,58 +287,6 @@ class TraceStoreTest {
         assertThat(store.logs(new LogFilter("", 0, "", id(1)), 0, Long.MAX_VALUE, 10))
                 .containsExactly(error);
         assertThat(store.get(List.of(id(1)))).isEmpty();
-    }
-
-    private MetricOutcome sum(String name, boolean delta, int second, long value) throws Exception {
-        Metric.Builder metric = Metric.newBuilder().setName(name);
-        metric.getSumBuilder().setAggregationTemporalityValue(delta ? 1 : 2);
-        return store.appendMetric(new MetricSample(
-                ORIGINS.get(0),
-                metric.build(),
-                NumberDataPoint.newBuilder()
-                        .setTimeUnixNano(START + second * 1_000_000_000L)
-                        .setAsInt(value)
-                        .build()));
-    }
-
-    @Test
-    void metricsKeepOnePointPerMinuteUnderTheSeriesLimit() throws Exception {
-        for (boolean delta : List.of(true, false)) {
-            sum("requests", delta, 30, 5);
-            sum("requests", delta, 10, 2);
-            sum("requests", delta, 70, 9);
-            assertThat(sum("requests", delta, 30, 5)).isEqualTo(MetricOutcome.DUPLICATE);
-        }
-        reopen();
-        assertThat(sum("third", true, 0, 1)).isEqualTo(MetricOutcome.SERIES_LIMIT);
-        assertThat(store.series()).hasSize(2);
-        for (MetricSeries series : store.series()) {
-            assertThat(store.points(series.id(), 0, Long.MAX_VALUE))
-                    .extracting(MetricPoint::value)
-                    .containsExactly(series.cumulative() ? 5.0 : 7.0, 9.0);
-        }
-        advance(Duration.ofHours(2));
-        assertThat(sum("third", true, 0, 1)).isEqualTo(MetricOutcome.STORED);
-        advance(Duration.ofDays(2));
-        assertThat(store.series()).isEmpty();
-    }
-
-    @Test
-    void exponentialDeltasOfDifferentScalesAddUp() throws Exception {
-        Metric.Builder metric = Metric.newBuilder().setName("latency");
-        metric.getExponentialHistogramBuilder().setAggregationTemporalityValue(1);
-        for (int scale = 0; scale < 2; scale++) {
-            ExponentialHistogramDataPoint.Builder point = ExponentialHistogramDataPoint.newBuilder()
-                    .setTimeUnixNano(START + scale)
-                    .setScale(scale)
-                    .setCount(3)
-                    .setSum(6);
-            point.getPositiveBuilder().addBucketCounts(1).addBucketCounts(2);
-            store.appendMetric(new MetricSample(ORIGINS.get(0), metric.build(), point.build()));
-        }
-        assertThat(store.points(store.series().get(0).id(), 0, Long.MAX_VALUE))
-                .containsExactly(
-                        new MetricPoint(START, 0, 12, 6, List.of(0.0, 1.0, 2.0, 4.0), List.of(0L, 0L, 4L, 2L, 0L)));
     }
 
     @Test

@@ -146,7 +146,7 @@ public final class ConsensusNode implements CommandLog {
 
         this.movedVoters = new MovedVoters(setup, seat, handOver);
         this.meshChange = new MeshChange(seat, candidacy, follower, archives);
-        this.resignation = new Resignation(setup, seat, peers, votes, this::view);
+        this.resignation = new Resignation(setup, seat, votes, this::view);
         this.views = new ConsensusView(setup, seat, follower, founding, applied, orphan::isVouchedFor);
         this.proposals = new Proposals(setup.self(), peers, seat::division, views::leader, work, tally);
         this.service = new ConsensusService(
@@ -407,10 +407,10 @@ public final class ConsensusNode implements CommandLog {
      *
      * @return whether the mesh ends with this node
      */
-    public boolean prepareToLeave(Runnable announce) throws RefusedException, InterruptedException {
+    public boolean prepareToLeave() throws RefusedException, InterruptedException {
         endCandidacy();
         try {
-            resignation.beforeLeave(announce);
+            resignation.beforeLeave();
             return resignation.isLastMember();
         } catch (RefusedException refused) {
             if (!stopping) {

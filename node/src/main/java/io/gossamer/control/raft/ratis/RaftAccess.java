@@ -1,6 +1,7 @@
 package io.gossamer.control.raft.ratis;
 
 import io.gossamer.core.tls.RaftSecurity;
+import io.gossamer.model.NodeId;
 import java.net.InetSocketAddress;
 import javax.net.ssl.SSLSession;
 import org.apache.ratis.conf.Parameters;
@@ -29,13 +30,13 @@ final class RaftAccess implements ServerInterceptor {
     }
 
     /** Adds access control and TLS to the server's parameters. */
-    static Parameters secure(Parameters parameters, RaftSecurity security, boolean dialTls) {
+    static Parameters secure(Parameters parameters, RaftSecurity security) {
         GrpcServices.Customizer others = GrpcConfigKeys.Server.servicesCustomizer(parameters);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, (server, types) -> {
             security.tls().ifPresent(tls -> server.protocolNegotiator(new RaftNegotiator(tls, security)));
             return others.customize(server, types).intercept(new RaftAccess(security));
         });
-        if (dialTls) {
+        if (security.tls().isPresent()) {
             GrpcConfigKeys.TLS.setConf(
                     parameters, RaftNegotiator.config(security.tls().orElseThrow()));
         }
@@ -77,6 +78,9 @@ final class RaftAccess implements ServerInterceptor {
     }
 
     private boolean admits(ServerCall<?, ?> call, @Nullable RaftRpcRequestProto request) {
+        if (request != null && isRefused(request.getRequestorId().toStringUtf8())) {
+            return false;
+        }
         SSLSession session = call.getAttributes().get(Grpc.TRANSPORT_ATTR_SSL_SESSION);
         if (session == null) {
             return call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR) instanceof InetSocketAddress source
@@ -87,6 +91,15 @@ final class RaftAccess implements ServerInterceptor {
                 .filter(node -> request == null
                         || request.getRequestorId().toStringUtf8().startsWith(node.toString()))
                 .isPresent();
+    }
+
+    /** A peer id begins with its node's id. */
+    private boolean isRefused(String peerId) {
+        try {
+            return security.isRefused(NodeId.parse(peerId.substring(0, 2 * NodeId.BYTES)));
+        } catch (IllegalArgumentException | IndexOutOfBoundsException notOurs) {
+            return false;
+        }
     }
 
     private static void refuse(ServerCall<?, ?> call) {

@@ -113,8 +113,8 @@ public final class RatisDivision implements AutoCloseable {
                 .setOption(fresh ? StartupOption.FORMAT : StartupOption.RECOVER)
                 .setStateMachine(machine)
                 .setProperties(settings.properties())
-                .setParameters(RaftAccess.secure(
-                        Addressee.only(settings.peerId(), sink::misaddressed), settings.security(), settings.dialTls()))
+                .setParameters(
+                        RaftAccess.secure(Addressee.only(settings.peerId(), sink::misaddressed), settings.security()))
                 .build();
         try {
             // The first address that Ratis hears of a peer stays for the server's life: newer ones go in before the

@@ -28,8 +28,7 @@ public record RatisSettings(
         Duration electionTimeoutMin,
         Duration electionTimeoutMax,
         LogLimits limits,
-        RaftSecurity security,
-        boolean dialTls) {
+        RaftSecurity security) {
 
     /** Of one log entry; commands are smaller. */
     static final int ENTRY_BYTES_MAX = 512 << 10;

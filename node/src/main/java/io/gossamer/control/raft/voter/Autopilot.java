@@ -47,8 +47,6 @@ public final class Autopilot {
     private final Map<NodeId, Exclusion> excluded = new HashMap<>();
     private volatile boolean underWay;
     private List<NodeId> adding = List.of();
-    /** The peers that the last change removed. */
-    private volatile List<String> dropped = List.of();
 
     private long pauseUntilNanos = Long.MIN_VALUE;
     private int failuresInRow;
@@ -185,12 +183,6 @@ public final class Autopilot {
         }
         return peers.prepare(node, key)
                 .thenCompose(reply -> {
-                    if (dropped.contains(reply.getPeerId())
-                            && !runsSameVersion(setup.membership().get(), node)) {
-                        // Before 0.5, it would read its removal while it catches up, and retire.
-                        return CompletableFuture.<Peer>failedFuture(
-                                new IOException("it is still giving up its earlier vote"));
-                    }
                     boolean own = RaftHome.nodeOf(reply.getPeerId()).equals(Optional.of(node));
                     return reply.getReady() && own
                             ? CompletableFuture.completedFuture(new Peer(reply.getPeerId(), reply.getAddress()))
@@ -227,7 +219,7 @@ public final class Autopilot {
     private void finished(RatisDivision division, Change change, Throwable failure) {
         if (failure == null) {
             tally.count("voter_changes_done");
-            dropped = change.drop();
+
             failuresInRow = 0;
             lastFailure = Optional.empty();
             pauseUntilNanos = Long.MIN_VALUE;
@@ -272,11 +264,5 @@ public final class Autopilot {
                         EXCLUDED_NANOS_MAX,
                         now - before.untilNanos() < 0 ? before.lengthNanos() : 2 * before.lengthNanos());
         excluded.put(node, new Exclusion(now + length, length));
-    }
-
-    static boolean runsSameVersion(MembershipView view, NodeId node) {
-        return view.member(node)
-                .map(member -> member.profile().version())
-                .equals(view.member(view.self()).map(self -> self.profile().version()));
     }
 }

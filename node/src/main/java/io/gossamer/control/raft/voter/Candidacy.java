@@ -55,7 +55,7 @@ public final class Candidacy {
         if (leaves) {
             return "it is leaving";
         }
-        // Leaders of the previous release do not know the trait, and still ask.
+        // A leader may ask before gossip has brought it the trait.
         if (NodeTrait.NON_VOTER.isOn(setup.membership().get(), setup.self())) {
             return "it is configured to never vote";
         }

@@ -5,7 +5,6 @@ import io.gossamer.control.raft.ratis.RatisDivision;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -80,17 +79,8 @@ public final class HandOver {
                         .flatMap(node -> setup.membership().get().member(node))
                         .map(member -> member.state() == MemberState.ALIVE)
                         .orElse(false))
-                .min(Comparator.comparing((Map.Entry<String, Long> follower) -> !runsSameVersion(follower.getKey()))
-                        .thenComparing(Map.Entry.comparingByValue())
-                        .thenComparing(Map.Entry.comparingByKey()))
+                .min(Map.Entry.<String, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
                 .map(Map.Entry::getKey);
-    }
-
-    /** During an upgrade, a leader of an earlier release would not replace a voter that stops. */
-    private boolean runsSameVersion(String peerId) {
-        return RaftHome.nodeOf(peerId)
-                .filter(node -> Autopilot.runsSameVersion(setup.membership().get(), node))
-                .isPresent();
     }
 
     boolean hasSuccessor(RatisDivision division, Predicate<NodeId> isFit) {

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Restarts this node's Raft server when another voter has got a new address, since Ratis dials the old one for as long as it runs. All
  * voters hear of it within a second, so they take turns, the leader last and after it has handed over: were all to restart at once,
- * one host's new address would leave the mesh without a leader. The switch to TLS takes the same turns. On the control thread.
+ * one host's new address would leave the mesh without a leader. On the control thread.
  */
 public final class MovedVoters {
     /** A restart takes a second or two. */
@@ -30,7 +30,7 @@ public final class MovedVoters {
     /** To be called about once a second. */
     public void check() {
         long now = setup.clock().monotonicNanos();
-        if (!seat.isOutOfDate(now) && !seat.isTransportOutOfDate()) {
+        if (!seat.isOutOfDate(now)) {
             sinceNanos = Optional.empty();
             handingOver = Optional.empty();
             return;
@@ -42,9 +42,7 @@ public final class MovedVoters {
         }
         boolean leads = seat.division().filter(RatisDivision::isLeader).isPresent();
         if (leads && handingOver.isEmpty()) {
-            handingOver = Optional.of(handOver.run(
-                    seat.isTransportOutOfDate() ? "Raft is changing its transport" : "another voter has a new address",
-                    node -> true));
+            handingOver = Optional.of(handOver.run("another voter has a new address", node -> true));
         }
         if (!leads || handingOver.get().isDone()) {
             seat.restart();

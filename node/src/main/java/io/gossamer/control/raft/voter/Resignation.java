@@ -1,18 +1,13 @@
 package io.gossamer.control.raft.voter;
 
 import io.gossamer.control.raft.ConsensusSetup;
-import io.gossamer.control.raft.GroupHeader;
-import io.gossamer.control.raft.PeerCalls;
 import io.gossamer.control.raft.RefusedException;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.RaftView;
 import io.gossamer.proto.CheckVoteReply;
 import io.gossamer.proto.CheckVoteReply.Vote;
-import io.gossamer.proto.CheckVoteRequest;
 import io.gossamer.proto.CheckVoteRequest.Intent;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
@@ -32,20 +27,17 @@ public final class Resignation {
     private static final Duration LEADERLESS_WAIT = Duration.ofSeconds(3);
 
     private static final Duration LEAVE_WAIT = Duration.ofSeconds(20);
-    /** An earlier release does not say whether its list of voters is committed. One that lasts this long with a quorum is. */
-    private static final Duration LEGACY_SETTLED = Duration.ofSeconds(1);
 
     private final ConsensusSetup setup;
     private final VoterSeat seat;
-    private final PeerCalls peers;
+
     private final VoteQuery query;
     private final Supplier<RaftView> view;
 
-    public Resignation(
-            ConsensusSetup setup, VoterSeat seat, PeerCalls peers, VoteQuery query, Supplier<RaftView> view) {
+    public Resignation(ConsensusSetup setup, VoterSeat seat, VoteQuery query, Supplier<RaftView> view) {
         this.setup = setup;
         this.seat = seat;
-        this.peers = peers;
+
         this.query = query;
         this.view = view;
     }
@@ -77,26 +69,16 @@ public final class Resignation {
         return false;
     }
 
-    /**
-     * Returns once the group no longer counts on this node.
-     *
-     * @param announce gossips that this node has left, which cannot be undone; run only for a leader of an earlier release, which needs it
-     */
-    public void beforeLeave(Runnable announce) throws RefusedException, InterruptedException {
+    /** Returns once the group no longer counts on this node. */
+    public void beforeLeave() throws RefusedException, InterruptedException {
         long start = setup.clock().monotonicNanos();
-        long listedNanos = start;
+
         while (seat.key().isPresent()) {
             Vote vote = query.ask(Intent.LEAVE).join().getVote();
             if (vote == Vote.RELEASED || (vote == Vote.KEPT && isLastMember())) {
                 return;
             }
-            Optional<GroupHeader> legacy = vote == Vote.NOT_LEADER ? legacyLeader() : Optional.empty();
-            legacy.ifPresent(header -> announce.run());
-            if (legacy.filter(header -> !header.hasPeer(seat.peerId())).isEmpty()) {
-                listedNanos = setup.clock().monotonicNanos();
-            } else if (isOver(listedNanos, LEGACY_SETTLED)) {
-                return;
-            }
+
             if (vote == Vote.KEPT && isOver(start, NEEDED_STOP_WAIT)) {
                 throw new RefusedException(
                         "no other member can take this node's vote: start one that may vote, or remove the others first with `gossamer leave` or `gossamer forget`");
@@ -115,20 +97,6 @@ public final class Resignation {
                 && view.get().isLeader()
                 && setup.membership().get().members().stream()
                         .allMatch(member -> member.id().equals(setup.self()) || member.state() == MemberState.LEFT);
-    }
-
-    /** The leader's header, if it runs a release before 0.5 and has a quorum. */
-    private Optional<GroupHeader> legacyLeader() {
-        return view.get()
-                .leader()
-                .filter(leader -> query.call(leader, CheckVoteRequest.getDefaultInstance())
-                        .handle((reply, failure) -> VoteQuery.isUnsupported(failure))
-                        .completeOnTimeout(false, 1, TimeUnit.SECONDS)
-                        .join())
-                .flatMap(leader -> peers.header(leader)
-                        .handle((header, failure) -> Optional.ofNullable(header))
-                        .join())
-                .filter(GroupHeader::quorum);
     }
 
     private boolean isOver(long sinceNanos, Duration limit) {

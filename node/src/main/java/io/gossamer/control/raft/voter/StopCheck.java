@@ -94,8 +94,7 @@ public final class StopCheck {
                 .setPeerId(leader.peerId())
                 .build();
         return query.call(leader.node(), request)
-                .handle((reply, failure) ->
-                        failure == null ? reply.getVote() == Vote.KEPT : VoteQuery.isUnsupported(failure))
+                .handle((reply, failure) -> failure == null && reply.getVote() == Vote.KEPT)
                 .completeOnTimeout(false, ANSWER_MILLIS, TimeUnit.MILLISECONDS);
     }
 }

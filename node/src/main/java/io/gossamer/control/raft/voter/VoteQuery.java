@@ -10,13 +10,11 @@ import io.gossamer.proto.CheckVoteReply;
 import io.gossamer.proto.CheckVoteReply.Vote;
 import io.gossamer.proto.CheckVoteRequest;
 import io.gossamer.proto.CheckVoteRequest.Intent;
-import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /** Asks the leader about this node's vote. It calls every voter, because a removed voter is not told who leads. Thread-safe. */
 @NullMarked
@@ -67,11 +65,6 @@ public final class VoteQuery {
 
     CompletableFuture<CheckVoteReply> call(NodeId voter, CheckVoteRequest request) {
         return voter.equals(setup.self()) ? local.apply(request) : peers.checkVote(voter, request);
-    }
-
-    /** Whether a call failed because its receiver runs a release before 0.5. */
-    static boolean isUnsupported(@Nullable Throwable failure) {
-        return failure != null && Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED;
     }
 
     private Stream<NodeId> voters() {

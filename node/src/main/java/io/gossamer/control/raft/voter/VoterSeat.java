@@ -56,7 +56,7 @@ public final class VoterSeat {
     private long retryAtNanos;
     private long startedNanos;
     private long termSeen;
-    private boolean dialsTls;
+
     private final TermNotes termNotes;
     private volatile boolean wasVoter;
     private Optional<Long> invitedNanos = Optional.empty();
@@ -208,7 +208,7 @@ public final class VoterSeat {
         }
         List<Peer> elsewhere = new ArrayList<>();
         newer.forEach((id, address) -> elsewhere.add(new Peer(id, address)));
-        dialsTls = setup.security().dialsTls();
+
         RatisSettings settings = new RatisSettings(
                 home.peerId(),
                 setup.bindHost(),
@@ -217,8 +217,7 @@ public final class VoterSeat {
                 setup.config().electionTimeoutMin(),
                 setup.config().electionTimeoutMax(),
                 limits,
-                setup.security(),
-                dialsTls);
+                setup.security());
         RaftMeta.mend(home.logDir().resolve(group.key().uuid().toString()), termNotes.reached(termSeen));
         seed.look(group.key());
         applied.enter(group.key().groupId());
@@ -237,7 +236,7 @@ public final class VoterSeat {
         wasVoter = false;
         problem = "";
         division = Optional.of(started);
-        setup.security().onRaftTransport(Optional.of(dialsTls));
+
         changed.run();
     }
 
@@ -345,11 +344,6 @@ public final class VoterSeat {
                         nowNanos);
     }
 
-    /** True if the server must restart to dial with, or without, TLS. */
-    boolean isTransportOutOfDate() {
-        return division.isPresent() && dialsTls != setup.security().dialsTls();
-    }
-
     void restart() {
         tally.count("voters_moved");
         stop();
@@ -406,7 +400,7 @@ public final class VoterSeat {
 
     public void stop() {
         Optional<RatisDivision> running = division;
-        setup.security().onRaftTransport(Optional.empty());
+
         division = Optional.empty();
         wasVoter = false;
         running.ifPresent(dying -> {

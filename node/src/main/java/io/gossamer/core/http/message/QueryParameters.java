@@ -109,10 +109,7 @@ public final class QueryParameters {
     private void setLookback(String name, String text) {
         FieldDescriptor since = RangeParameters.field(type, "since").orElseThrow();
         FieldDescriptor own = type.findFieldByName(RangeParameters.LOOKBACK);
-        // Queries that were released with both of these let the start win.
-        if (own == null || !"start".equals(given.get(since))) {
-            claim(since, name);
-        }
+        claim(since, name);
         if (own != null) {
             request.setField(own, value(own, name, text));
             return;
@@ -156,7 +153,7 @@ public final class QueryParameters {
     private Object value(FieldDescriptor field, String name, String text) {
         try {
             if (isTime(field)) {
-                Instant time = RangeParameters.time(field, name, text, now);
+                Instant time = RangeParameters.time(field, text, now);
                 times.put(name(field), time);
                 return RangeParameters.value(field, text, time);
             }

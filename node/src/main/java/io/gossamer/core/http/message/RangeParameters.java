@@ -86,7 +86,7 @@ public final class RangeParameters {
     }
 
     /** Reads a time, in UTC unless it has an offset. Throws {@link IllegalArgumentException}. */
-    static Instant time(FieldDescriptor field, String parameter, String text, Instant now) {
+    static Instant time(FieldDescriptor field, String text, Instant now) {
         if (text.strip().equalsIgnoreCase("all") && name(field).orElse("").endsWith("since")) {
             // Imported traces may be older than any retention. A timestamp of zero would mean the default.
             return field.getContainingType().findFieldByName(LOOKBACK) != null
@@ -94,13 +94,8 @@ public final class RangeParameters {
                     : Times.parseStart(text, now, ZoneOffset.UTC);
         }
         if (text.matches("\\d{1,9}|\\d{11}") && !text.matches("20\\d\\d[01]\\d[0-3]\\d")) {
-            // Released queries disagree on such a number. It keeps its meaning only under the name that it was released
-            // with.
-            if (!snakeCase(parameter).equals(field.getName())) {
-                throw new IllegalArgumentException(
-                        "it is ambiguous: write " + text + "s for an age, or @" + text + " for a Unix time");
-            }
-            return Times.parse(isTimestamp(field) ? "@" + text : text, now, ZoneOffset.UTC);
+            throw new IllegalArgumentException(
+                    "it is ambiguous: write " + text + "s for an age, or @" + text + " for a Unix time");
         }
         return Times.parse(withPlus(text), now, ZoneOffset.UTC);
     }

@@ -176,7 +176,7 @@ class ConsensusNodeTest extends OnLoopback {
         mesh.meshOf(2);
         Host old = mesh.leader();
         LoopbackMesh.propose(old, "kept");
-        old.node.prepareToLeave(() -> {});
+        old.node.prepareToLeave();
         old.crash();
         old.becomes(MemberState.LEFT);
         Host heir = mesh.leader();
@@ -197,7 +197,7 @@ class ConsensusNodeTest extends OnLoopback {
                 "a follower", () -> mesh.find(host -> host.node.view().role() == Role.FOLLOWER));
         stopped.crash();
         stopped.becomes(MemberState.STOPPED);
-        old.node.prepareToLeave(() -> {});
+        old.node.prepareToLeave();
         old.crash();
         old.becomes(MemberState.LEFT);
         LoopbackMesh.propose(mesh.leader(), "after");

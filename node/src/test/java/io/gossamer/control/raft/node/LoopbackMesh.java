@@ -306,7 +306,7 @@ final class LoopbackMesh implements AutoCloseable {
         }
 
         void leave() throws IOException, InterruptedException {
-            node.prepareToLeave(() -> {});
+            node.prepareToLeave();
             becomes(MemberState.LEFT);
             node.leaveGroup().join();
             close();

@@ -75,8 +75,7 @@ class AddresseeTest {
                 Duration.ofMillis(300),
                 Duration.ofMillis(600),
                 LogLimits.SHIPPED,
-                RaftSecurity.OPEN,
-                false);
+                RaftSecurity.OPEN);
         RatisDivision started = RatisDivision.start(settings, GROUP, voters, List.of(), true, new CountingSink());
         divisions.add(started);
         return started;

@@ -66,8 +66,7 @@ class SnapshotFilesTest {
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(2),
                 LogLimits.SHIPPED,
-                RaftSecurity.OPEN,
-                false);
+                RaftSecurity.OPEN);
         List<RatisDivision.Peer> voters = List.of(new RatisDivision.Peer("n1", "127.0.0.1:" + port));
         return RatisDivision.start(settings, GROUP, voters, voters, fresh, new ConstantState());
     }
