@@ -22,6 +22,7 @@ public final class SteppableClock {
             #define _GNU_SOURCE
             #include <dlfcn.h>
             #include <fcntl.h>
+            #include <pthread.h>
             #include <stdlib.h>
             #include <string.h>
             #include <sys/mman.h>
@@ -94,6 +95,18 @@ public final class SteppableClock {
                 int result = real_recvmmsg(fd, all, count, flags, timeout);
                 for (int i = 0; i < result; i++) stamp(&all[i].msg_hdr);
                 return result;
+            }
+
+            /* The kernel compares a deadline with its own clock. No monotonic one is as large as a date. */
+            int pthread_cond_timedwait(pthread_cond_t *restrict condition, pthread_mutex_t *restrict mutex, const struct timespec *restrict until) {
+                if (until->tv_sec < 1000000000) return pthread_cond_clockwait(condition, mutex, CLOCK_MONOTONIC, until);
+                struct timespec wall, now;
+                clock_gettime(CLOCK_REALTIME, &wall);
+                clock_gettime(CLOCK_MONOTONIC, &now);
+                long long left = until->tv_sec > wall.tv_sec + 1000000000 ? 1000000000000000000LL : nanos(until) - nanos(&wall);
+                long long end = nanos(&now) + (left > 0 ? left : 0);
+                struct timespec deadline = {end / 1000000000LL, end % 1000000000LL};
+                return pthread_cond_clockwait(condition, mutex, CLOCK_MONOTONIC, &deadline);
             }
 
             int gettimeofday(struct timeval *restrict at, void *restrict zone) {

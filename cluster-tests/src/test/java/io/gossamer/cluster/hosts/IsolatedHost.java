@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * A host with its own processes, mounts and network, and a daemon that runs as {@code nobody}. Everything in it ends when it is closed or
  * the test's JVM ends. Inside, {@code /mnt} is a fresh tmpfs.
  */
-final class IsolatedHost implements AutoCloseable {
+public final class IsolatedHost implements AutoCloseable {
     private static final String SETUP = """
             mount -t tmpfs -o mode=1777 tmpfs /mnt
             mount -t tmpfs -o mode=755 tmpfs /run
@@ -53,7 +53,7 @@ final class IsolatedHost implements AutoCloseable {
     /** The machine's other tests share its counter of OOM kills, so only a test that runs alone can set this. */
     boolean alertsForOomKills;
 
-    IsolatedHost(String... programs) throws IOException {
+    public IsolatedHost(String... programs) throws IOException {
         Needs.that(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "root");
         for (String program : programs) {
             Needs.that(
@@ -83,13 +83,13 @@ final class IsolatedHost implements AutoCloseable {
     }
 
     /** Runs a shell script as root, and returns its output. It must succeed. */
-    String run(String script) throws IOException {
+    public String run(String script) throws IOException {
         Command.Outcome outcome = attempt(script);
         assertThat(outcome.code()).as("%s%n%s", script, outcome.text()).isZero();
         return outcome.text().strip();
     }
 
-    Command.Outcome attempt(String script) throws IOException {
+    public Command.Outcome attempt(String script) throws IOException {
         return Command.run(
                 Map.of(
                         "PATH",
@@ -119,7 +119,7 @@ final class IsolatedHost implements AutoCloseable {
     }
 
     /** Starts a command in the background, and returns its pid. */
-    String start(int uid, String command) throws IOException {
+    public String start(int uid, String command) throws IOException {
         return run((uid == 0 ? "" : as(uid)) + command + " >>/mnt/output-" + uid + " 2>&1 </dev/null & echo $!");
     }
 
@@ -127,11 +127,11 @@ final class IsolatedHost implements AutoCloseable {
         return Path.of("/proc/" + holder.pid() + "/root" + path);
     }
 
-    void write(String path, String text) throws IOException {
+    public void write(String path, String text) throws IOException {
         Files.writeString(inside(path), text);
     }
 
-    String read(String path) throws IOException {
+    public String read(String path) throws IOException {
         return Files.exists(inside(path)) ? Files.readString(inside(path)) : "";
     }
 
@@ -157,7 +157,7 @@ final class IsolatedHost implements AutoCloseable {
         return pid;
     }
 
-    void stop(String pid) throws IOException {
+    public void stop(String pid) throws IOException {
         run("kill " + pid + "; while kill -0 " + pid + " 2>/dev/null; do sleep 0.1; done");
     }
 
@@ -168,7 +168,7 @@ final class IsolatedHost implements AutoCloseable {
     }
 
     /** The notifications with this status, oldest first. */
-    List<JsonObject> pages(String status) throws IOException {
+    public List<JsonObject> pages(String status) throws IOException {
         return read("/mnt/pages")
                 .lines()
                 .map(line -> JsonParser.parseString(line).getAsJsonObject())
