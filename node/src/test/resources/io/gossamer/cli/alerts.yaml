@@ -45,6 +45,7 @@ alerts:
   acknowledgeComment: ""
   causeId: ""
   notes: []
+  lapsed: false
 - id: "b001"
   rule: "link_loss"
   state: "PENDING"
@@ -91,6 +92,7 @@ alerts:
   acknowledgeComment: ""
   causeId: ""
   notes: []
+  lapsed: false
 - id: "c9"
   rule: "node_unreachable"
   state: "RESOLVED"
@@ -138,6 +140,7 @@ alerts:
   acknowledgeComment: ""
   causeId: ""
   notes: []
+  lapsed: false
 source: "n1"
 ageSeconds: 11
 unreached: []
