@@ -84,6 +84,20 @@ class InstallationIT {
     }
 
     @Test
+    void joiningTwiceChangesNothing() throws IOException {
+        Packages.DEB.copyTo(host);
+        host.control("up");
+        host.sh("apt-get install -y ./*.deb; echo 0123456789abcdefghijklmnopqrstuv >/root/secret");
+        String join = "gossamer init --service --join 127.0.0.1:7501 --secret-file /root/secret";
+        String state = "systemctl show -P InvocationID gossamer gossamer-calls; stat -c %y /etc/gossamer/*";
+        host.sh(join);
+        String before = host.sh(state);
+
+        assertThat(host.sh(join)).contains("Nothing changed");
+        assertThat(host.sh(state)).isEqualTo(before);
+    }
+
+    @Test
     void theLastReleasesDebUpgrades() throws IOException {
         SystemdHost.run("sh", "-ec", ReleasedDeb.V0_7.script(host.file("/old")));
         Packages.DEB.copyTo(host);
