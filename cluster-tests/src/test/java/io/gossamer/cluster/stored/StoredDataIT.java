@@ -104,14 +104,13 @@ class StoredDataIT {
         }
         mesh.stop("TERM", 1, 2, 3);
         assertNothingWasSetAside();
-if (release >= 7) {
-assertLearningContinued(calls);
-}
+        if (release >= 7) {
+            assertLearningContinued(calls);
+        }
         if (release >= 2) {
             assertLearningContinued(analysis);
             assertBackupsRestore(release, answers, clock);
         }
-        
     }
 
     /** Returns the variables that give a process this clock. */
@@ -235,7 +234,7 @@ assertLearningContinued(calls);
     }
 
     /** A voter may archive its log, because the stop of the mesh can leave a change of voters in it, which the next leader completes. */
-private void assertNothingWasSetAside() throws IOException {
+    private void assertNothingWasSetAside() throws IOException {
         assertThat(host.run("find " + HOME + " -name '*corrupt*' -o -name '*quarantine*'"))
                 .isEmpty();
         for (int node = 1; node <= 3; node++) {
