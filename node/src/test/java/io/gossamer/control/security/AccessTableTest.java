@@ -303,7 +303,9 @@ class AccessTableTest {
                             .createToken(CreateTokenRequest.getDefaultInstance()))
                     .hasMessageContaining("needs an admin credential");
             assertThat(open.mesh().status(StatusRequest.getDefaultInstance()).getSecurityWarningsList())
-                    .hasSize(3);
+                    .singleElement()
+                    .asString()
+                    .startsWith("no secret: this node listens only on loopback");
         }
     }
 

@@ -196,7 +196,7 @@ class LogDeletionTest {
                             "could not be counted");
             assertThat(copiedErrors()).contains(QUOTE);
 
-            assertThat(logs(n1, "delete", query, "--yes")).contains("Deleted 1 line", "are upgraded: n2");
+            assertThat(logs(n1, "delete", query, "--yes")).contains("Deleted 1 line", "they return: n2");
 
             assertThat(List.of(
                             logs(n1),
