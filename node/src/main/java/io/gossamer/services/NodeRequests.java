@@ -9,7 +9,7 @@ import java.util.List;
  * One node's counts for one service, as the leader holds them.
  *
  * @param ageMillis since the report arrived
- * @param stepMillis of the node's series; 0 from a node that sends only totals
+ * @param stepMillis of the node's series
  */
 record NodeRequests(NodeId node, Requests requests, long ageMillis, long stepMillis) {
     long idleMillis() {
@@ -24,7 +24,7 @@ record NodeRequests(NodeId node, Requests requests, long ageMillis, long stepMil
         };
     }
 
-    /** From a node that sends no share of this defect, only the counts of release 0.4 are known. */
+    /** A node sends no share of a defect that it has not seen lately, but only its usual counts. */
     ShareEvidence.Usual usual(Defect defect) {
         ServiceHealthReport.Share share = share(defect);
         if (share.getDispersion() >= 1) {
@@ -53,14 +53,8 @@ record NodeRequests(NodeId node, Requests requests, long ageMillis, long stepMil
         }
     }
 
-    /** Adds a series to the leader's steps, newest first. A total without a series is spread over the window. */
-    void addTo(double[] sums, long leaderStepMillis, List<Integer> series, long total) {
-        if (stepMillis == 0) {
-            for (int step = 0; step < sums.length; step++) {
-                sums[step] += (double) total / sums.length;
-            }
-            return;
-        }
+    /** Adds a series to the leader's steps, newest first. */
+    void addTo(double[] sums, long leaderStepMillis, List<Integer> series) {
         for (int i = 0; i < series.size(); i++) {
             long step = (ageMillis + i * stepMillis) / leaderStepMillis;
             if (step < sums.length) {

@@ -46,10 +46,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
         ShareEvidence severe = errors ? all : test(Defect.STALLED);
         ShareEvidence best = severe.level.compareTo(all.level) > 0 ? severe : all;
 
-        // The totals of an older node cannot tell a blip from lasting trouble.
-        boolean stepped = nodes.stream()
-                .noneMatch(node -> node.stepMillis() == 0 && part(rule, node).bad() > 0);
-        boolean fixed = defect.isExplicit(thresholds) || config.holdForSet() || !stepped;
+        boolean fixed = defect.isExplicit(thresholds) || config.holdForSet();
         double limit = defect.limit(thresholds);
         double share = all.steps.share(0, all.steps.periods());
         boolean enough = requests >= config.requestsMin();
@@ -57,7 +54,7 @@ final class ServiceCounts implements ShareEvidence.Counts {
         // A small share often passes by itself, but not if it is all of one operation.
         boolean broken = best.level == ShareEvidence.Level.LIKELY
                 && nodes.stream().anyMatch(node -> node.share(defect).getWholeOperation());
-        boolean ripe = stepped && (best.level == ShareEvidence.Level.RIPE || broken);
+        boolean ripe = best.level == ShareEvidence.Level.RIPE || broken;
         boolean likely = (ripe || (requests > 0 && best.level.compareTo(ShareEvidence.Level.LIKELY) >= 0))
                 && (enough || !config.requestsMinSet());
         if (likely || overLimit) {
@@ -133,9 +130,9 @@ final class ServiceCounts implements ShareEvidence.Counts {
             return slots(node -> node.share(defect).getSlotsList(), each -> 0);
         }
         return switch (defect) {
-            case FAILED -> series(Requests::getFailedStepsList, Requests::getFailed);
-            case SLOW -> series(Requests::getSlowStepsList, Requests::getSlow);
-            case STALLED -> series(Requests::getStalledStepsList, each -> 0);
+            case FAILED -> series(Requests::getFailedStepsList);
+            case SLOW -> series(Requests::getSlowStepsList);
+            case STALLED -> series(Requests::getStalledStepsList);
         };
     }
 
@@ -143,12 +140,12 @@ final class ServiceCounts implements ShareEvidence.Counts {
     public double[] total(Defect defect, BadShare.Scale scale) {
         boolean steps = scale == BadShare.Scale.STEPS;
         double[] total = steps
-                ? series(Requests::getCountStepsList, Requests::getCount)
+                ? series(Requests::getCountStepsList)
                 : slots(node -> node.requests().getCountSlotsList(), Requests::getCount);
         if (defect != Defect.FAILED) {
             ToLongFunction<Requests> inWindow = each -> each.getCount() - each.getTimed();
             double[] untimed = steps
-                    ? series(Requests::getUntimedStepsList, inWindow)
+                    ? series(Requests::getUntimedStepsList)
                     : slots(node -> node.requests().getUntimedSlotsList(), inWindow);
             Arrays.setAll(total, period -> total[period] - untimed[period]);
         }
@@ -245,10 +242,9 @@ final class ServiceCounts implements ShareEvidence.Counts {
         return sums;
     }
 
-    private double[] series(Function<Requests, List<Integer>> steps, ToLongFunction<Requests> total) {
+    private double[] series(Function<Requests, List<Integer>> steps) {
         double[] sums = new double[SymptomLimits.WINDOW_STEPS];
-        nodes.forEach(
-                node -> node.addTo(sums, stepMillis, steps.apply(node.requests()), total.applyAsLong(node.requests())));
+        nodes.forEach(node -> node.addTo(sums, stepMillis, steps.apply(node.requests())));
         return sums;
     }
 }

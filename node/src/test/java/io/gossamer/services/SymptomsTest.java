@@ -3,9 +3,7 @@ package io.gossamer.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.gossamer.model.NodeId;
 import io.gossamer.proto.ServiceBaseline;
-import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Silence;
 import io.gossamer.proto.TraceSummary;
 import io.gossamer.topology.ServiceId;
@@ -507,19 +505,6 @@ class SymptomsTest {
         users.perSecond = 6;
         users.failedShare = 1;
         assertThat(services.run(30)).isPositive();
-    }
-
-    @Test
-    void theTotalsOfAnOlderNodeStillCount() throws Exception {
-        services = new Services(Map.of());
-        ServiceHealthReport.Builder report = ServiceHealthReport.newBuilder();
-        report.addRequestsBuilder().setService("shop").setCount(100).setFailed(20);
-        services.monitor.receive(new NodeId(2, 2), report.build());
-        services.monitor.evaluate();
-        assertThat(symptom().summary()).isEqualTo("20.0% of 100 requests to shop failed in 1m");
-        assertThat(symptom().ripe())
-                .as("totals cannot tell a blip from an outage")
-                .isFalse();
     }
 
     @Test

@@ -183,7 +183,6 @@ public final class TraceSearch<T> {
         return isBefore(a, b) ? a : b;
     }
 
-    /** Nodes before 0.3.0 return every hit that ties with the first or last, which is merely more than is needed. */
     private Hits find(Find condition, Position from, int wanted) {
         List<Position> hits = new ArrayList<>();
         Map<TraceId, String> foundOn = new HashMap<>();
