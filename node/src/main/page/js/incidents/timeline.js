@@ -26,7 +26,8 @@ function describe({ kind, subject, text }) {
 function ofAlert(alert) {
   const title = alertTitle(alert);
   const entries = [{ at: alert.firingAt ?? alert.pendingAt, level: levelOf(alert.severity), text: title + (alert.firingAt ? "" : " (pending)") }];
-  if (alert.resolvedAt) entries.push({ at: alert.resolvedAt, level: "ok", text: "Resolved: " + (alert.rule === "root_cause" ? alert.subject : title) });
+  const ending = alert.lapsed ? { level: levelOf("warning"), text: "Ended without a recovery: " } : { level: "ok", text: "Resolved: " };
+  if (alert.resolvedAt) entries.push({ at: alert.resolvedAt, level: ending.level, text: ending.text + (alert.rule === "root_cause" ? alert.subject : title) });
   for (const { receiver, transition, outcome, sentAt, attempts, error } of alert.notifications) {
     if (receiver === "log") continue;
     if (outcome === "sent") entries.push({ at: sentAt, level: "unknown", text: `Notified ${receiver}` + (transition === "resolved" ? " of the end" : "") });

@@ -8,6 +8,7 @@ import io.gossamer.control.ControlView;
 import io.gossamer.model.NodeId;
 import io.gossamer.notify.AlertLabels;
 import io.gossamer.proto.Alert;
+import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.AlertsReply;
@@ -81,7 +82,7 @@ final class AlertViews {
                 .setCauseId(record.getCauseId())
                 .setResolveReason(record.getResolveReason())
                 .setLapsed(record.getLapsed());
-        if (record.hasUnjudgedSince() && !record.hasResolvedAt()) {
+        if (record.hasUnjudgedSince() && record.getPhase() == AlertPhase.PHASE_FIRING) {
             alert.setUnconfirmedSince(timestamp(record.getUnjudgedSince()));
         }
         if (record.hasFiringAt()) {

@@ -84,7 +84,7 @@ public final class ServiceAlertsModule implements NodeModule {
     /** Counting thread only. */
     private long reportDueNanos;
 
-    private Optional<NodeId> reportedTo = Optional.empty();
+    private List<NodeId> reportedTo = List.of();
 
     /** Calls that ended before this have been checked against the links. Reading thread only. */
     private long checkedNanos;
@@ -259,11 +259,11 @@ public final class ServiceAlertsModule implements NodeModule {
                 counter.step(store.filter(open -> open.shortage().isEmpty() && !open.hasFailed())
                                 .isPresent()
                         && !telemetry.isShedding());
-        Optional<NodeId> recipient = replication.alertingNode();
+        List<NodeId> recipients = replication.alertingNodes();
         long now = context.clock().monotonicNanos();
-        if (counts.urgent() || now - reportDueNanos >= 0 || !recipient.equals(reportedTo)) {
+        if (counts.urgent() || now - reportDueNanos >= 0 || !recipients.equals(reportedTo)) {
             reportDueNanos = now + interval.minus(step.dividedBy(4)).toNanos();
-            reportedTo = recipient;
+            reportedTo = recipients;
             ServiceHealthReport report = counts.counts()
                     .get()
                     .setNode(ByteString.copyFrom(context.self().bytes()))
@@ -271,7 +271,7 @@ public final class ServiceAlertsModule implements NodeModule {
                     .addAllImpacts(impacts)
                     .build();
             if (report.getRequestsCount() + report.getImpactsCount() + report.getCallsCount() > 0) {
-                recipient.ifPresent(node -> send(node, report));
+                recipients.forEach(node -> send(node, report));
             }
         }
         counts.adopted().forEach(service -> context.events()

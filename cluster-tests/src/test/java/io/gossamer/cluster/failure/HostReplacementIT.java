@@ -1,5 +1,15 @@
 package io.gossamer.cluster.failure;
 
+import java.util.HashMap;
+import io.gossamer.proto.StatusRequest;
+import java.time.format.DateTimeFormatter;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Locale;
+import java.util.Comparator;
+import java.util.ArrayList;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.cluster.Await;
@@ -118,6 +128,31 @@ class HostReplacementIT extends ClusterTest {
         Cli.awaitWrite(last);
         assertThat(Cli.at(last, "target ls").text()).contains("db");
         assertThat(pages()).as("after a whole shutdown").hasSize(1);
+    }
+
+    /** The survivor has the highest id, so the member that it takes for the first one alive is dead. */
+    @Test
+    void anIsolatedSurvivorPagesForItsOwnService() throws Exception {
+        Path log = Files.createFile(work.resolve("shop.access.log"));
+        Path config = work.resolve("gossamer.yaml");
+        Files.writeString(config, Files.readString(config).replace("discover: true", "files: [{path: " + log + "}]"));
+        List<DaemonProcess> nodes = new ArrayList<>(startMesh(3));
+        Map<DaemonProcess, String> ids = new HashMap<>();
+        for (DaemonProcess node : nodes) {
+            ids.put(node, Cli.at(node, "status -o json").text().replaceFirst("(?s).*?\"id\": \"(\\w+)\".*", "$1"));
+        }
+        assertThat(ids.values()).doesNotHaveDuplicates().allMatch(id -> id.matches("[0-9a-f]+"));
+        nodes.sort(Comparator.comparing(ids::get));
+        nodes.get(0).kill();
+        nodes.get(1).kill();
+        Await.until("the first page", 60, () -> !pages().isEmpty());
+
+        DateTimeFormatter time = DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss Z", Locale.ROOT);
+        Await.until("a page about the shop", 90, () -> {
+            String line = "192.0.2.9 - - [%s] \"GET / HTTP/1.1\" 500 12%n".formatted(time.format(ZonedDateTime.now(ZoneOffset.UTC)));
+            Files.writeString(log, line.repeat(3), StandardOpenOption.APPEND);
+            return pages().stream().anyMatch(page -> page.getSummary().endsWith("; critical: shop"));
+        });
     }
 
     @Test

@@ -45,6 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** This node's part in the Raft group, and the replicated state that other modules read and change. */
 public final class ReplicationModule implements NodeModule {
@@ -228,15 +229,22 @@ public final class ReplicationModule implements NodeModule {
         return voters.stream().map(RaftVoter::getNode).limit(VOTERS_ASKED_MAX).toList();
     }
 
-    /** Where reports of trouble go: to the leader, or without a quorum to the live member with the lowest id, which pages for its side. */
-    public Optional<NodeId> alertingNode() {
+    /**
+     * Where reports of trouble go: to the leader. Without a quorum, the live member with the lowest id pages for its side. An isolated node
+     * pages for itself, and may still take the others for alive, so it gets its own reports too.
+     */
+    public List<NodeId> alertingNodes() {
         RaftView raft = consensus().view();
-        return raft.quorum()
-                ? raft.leader()
-                : membership.view().members().stream()
-                        .filter(member -> member.state() == MemberState.ALIVE)
-                        .map(Member::id)
-                        .min(Comparator.naturalOrder());
+        if (raft.quorum()) {
+            return raft.leader().stream().toList();
+        }
+        Optional<NodeId> lowest = membership.view().members().stream()
+                .filter(member -> member.state() == MemberState.ALIVE)
+                .map(Member::id)
+                .min(Comparator.naturalOrder());
+        return Stream.concat(Stream.of(context.self()), lowest.stream())
+                .distinct()
+                .toList();
     }
 
     public MembershipNode.StoredMesh storedMesh() {

@@ -61,7 +61,7 @@ public final class HostAlertsModule implements NodeModule {
 
     // The rest is confined to the background thread.
     private List<String> sent = List.of();
-    private String sentTo = "";
+    private List<NodeId> sentTo = List.of();
     private long sentNanos;
     private final AtomicBoolean sendFailed = new AtomicBoolean();
 
@@ -180,31 +180,32 @@ public final class HostAlertsModule implements NodeModule {
                         && open().orElse(List.of()).isEmpty())) {
             return;
         }
-        NodeId leader = replication.alertingNode().orElse(null);
+        List<NodeId> recipients = replication.alertingNodes();
         List<String> ids = conditions.stream()
                 .map(each -> each.getRule() + " " + each.getId() + " " + each.getCauseRule())
                 .toList();
-        if (leader == null
+        if (recipients.isEmpty()
                 || (ids.equals(sent)
-                        && leader.toString().equals(sentTo)
+                        && recipients.equals(sentTo)
                         && now - sentNanos < REPORT_PERIOD_NANOS
                         && !sendFailed.get())) {
             return;
         }
         sent = ids;
-        sentTo = leader.toString();
+        sentTo = recipients;
         sentNanos = now;
         sendFailed.set(false);
         HostConditions report = HostConditions.newBuilder()
                 .setNode(ByteString.copyFrom(context.self().bytes()))
                 .addAllConditions(conditions)
                 .build();
-        if (leader.equals(context.self())) {
-            receive(report);
-        } else if (membership.view().member(leader).isPresent()) {
-
-            toLeader.sendToVoter(membership.directory().ref(leader), report)
-                    .thenAccept(unreached -> sendFailed.set(!unreached.isEmpty()));
+        for (NodeId recipient : recipients) {
+            if (recipient.equals(context.self())) {
+                receive(report);
+            } else if (membership.view().member(recipient).isPresent()) {
+                toLeader.sendToVoter(membership.directory().ref(recipient), report)
+                        .thenAccept(unreached -> sendFailed.set(!unreached.isEmpty()));
+            }
         }
     }
 
