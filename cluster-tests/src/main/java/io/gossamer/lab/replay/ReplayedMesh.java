@@ -161,7 +161,7 @@ final class ReplayedMesh implements Neighbourhood {
                         .map(alert -> new Detection(
                                 new Finding(
                                         rule(),
-                                        rule.isOfWorkloads()
+                                        rule.isOfWorkloads() || rule().startsWith("job_")
                                                 ? alert.getKey()
                                                 : ReplayedNode.idOf(alert.getLabelsOrThrow("node"))
                                                         + alert.getKey().substring(2 * NodeId.BYTES),

@@ -1,15 +1,5 @@
 package io.gossamer.cluster.failure;
 
-import java.util.HashMap;
-import io.gossamer.proto.StatusRequest;
-import java.time.format.DateTimeFormatter;
-import java.time.ZoneOffset;
-import java.time.ZonedDateTime;
-import java.util.Locale;
-import java.util.Comparator;
-import java.util.ArrayList;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.cluster.Await;
@@ -23,8 +13,17 @@ import io.gossamer.proto.AlertNotification;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -149,7 +148,8 @@ class HostReplacementIT extends ClusterTest {
 
         DateTimeFormatter time = DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss Z", Locale.ROOT);
         Await.until("a page about the shop", 90, () -> {
-            String line = "192.0.2.9 - - [%s] \"GET / HTTP/1.1\" 500 12%n".formatted(time.format(ZonedDateTime.now(ZoneOffset.UTC)));
+            String line = "192.0.2.9 - - [%s] \"GET / HTTP/1.1\" 500 12%n"
+                    .formatted(time.format(ZonedDateTime.now(ZoneOffset.UTC)));
             Files.writeString(log, line.repeat(3), StandardOpenOption.APPEND);
             return pages().stream().anyMatch(page -> page.getSummary().endsWith("; critical: shop"));
         });
