@@ -70,6 +70,11 @@ class StoredDataIT {
         CallBaselines calls = release >= 7 ? callBaselines() : CallBaselines.getDefaultInstance();
         String clock = setClock(work, answers);
         prepareHost(release);
+        if (release >= 7) {
+            // A daemon's own helper would not inherit the clock, so its reports would seem stale.
+            host.run("sed -i 's|observe: true|directory: /mnt/reports|' " + HOME + "/n1.yaml; mkdir /mnt/reports");
+            host.start(0, "env " + clock + " /mnt/gossamer/bin/gossamer calls-helper --directory /mnt/reports");
+        }
 
         mesh.start(1, clock);
         mesh.start(2, clock);
