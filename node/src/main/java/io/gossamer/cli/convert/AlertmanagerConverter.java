@@ -52,6 +52,9 @@ final class AlertmanagerConverter {
             if (Stream.of("matchers", "match", "match_re").anyMatch(root::has)) {
                 throw new IOException(root.place.where() + ": the top-level route must not have matchers");
             }
+            if (root.get("receiver").isEmpty()) {
+                throw new IOException(root.place.where() + ": the top-level route needs a receiver");
+            }
             out.set(ROUTE, route(root, List.of(NOBODY)).orElseThrow());
         }
         out.omitRest(file, "");
@@ -121,6 +124,7 @@ final class AlertmanagerConverter {
         String receiver = source.takeText("receiver");
         if (!receiver.isEmpty() && !destinations.containsKey(receiver)) {
             out.omit(source.place, "receiver of a route", "no receiver is named " + receiver);
+            leftOut.add(receiver);
         }
         List<String> names = leftOut.contains(receiver)
                 ? substitutes(receiver, inherited, source.place)

@@ -223,4 +223,14 @@ class ImportConfigCommandTest {
                 .isEqualTo(1);
         assertThat(err).contains("genie will reach nobody");
     }
+
+    @Test
+    void aMistypedReceiverDoesNotLeaveItsAlertsWithNobody() throws Exception {
+        String receivers = "receivers: [{name: ops, webhook_configs: [{url: 'http://hook.example/'}]}]}";
+        convert("{route: {receiver: Ops}, " + receivers);
+        assertThat(out).contains("receiver: ops").doesNotContain("receiver: log");
+
+        assertThat(convert("{route: {group_wait: 1s}, " + receivers)).isEqualTo(2);
+        assertThat(err).contains("the top-level route needs a receiver");
+    }
 }
