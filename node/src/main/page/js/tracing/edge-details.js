@@ -4,9 +4,10 @@ import { html, useEffect, useRef } from "../ui.js";
 import { Facts, SHAPES, Table, number, optional, wrapping } from "../parts.js";
 import { href, linkTo, route } from "../route.js";
 import { Term } from "../terms.js";
+import { duration } from "../words.js";
 import { EdgeHistory } from "./edge-history.js";
 import { connectionsOf, failuresOf, figuresOf, isFailing, latencyOf, rank, rateOf, sumOf } from "./map-model.js";
-import { accuracyMark, whole } from "./shared.js";
+import { accuracyMark, rate, whole } from "./shared.js";
 
 /** @typedef {import("./map-model.js").Arrow} Arrow */
 /** @typedef {(edges: any[]) => import("./map-network.js").NetworkState | undefined} NetworkOf */
@@ -21,6 +22,13 @@ export const linkToArrow = ({ from, to }) => here({ caller: from.name, callee: t
 
 /** @param {{state?: import("./map-network.js").NetworkState}} props */
 const Network = ({ state }) => (state?.link ? html`<a class=${"nowrap " + state.level} href=${linkTo(state.link.from, state.link.to)}>${SHAPES[state.level]} ${state.text}</a>` : state?.text);
+
+/** Empty unless the callee is a broker. @param {any[]} edges */
+function messagesOf(edges) {
+  const mark = edges.some((edge) => edge.messagesEstimated) ? "~" : "";
+  return edges.some((edge) => edge.messagesInPerSecond !== undefined)
+    ? `${mark}${rate(sumOf(edges, "messagesInPerSecond"))} in, ${mark}${rate(sumOf(edges, "messagesOutPerSecond"))} out` : "";
+}
 
 /** @param {{id: string, arrows: Arrow[], networkOf: NetworkOf}} props */
 export function ArrowTable({ id, arrows, networkOf }) {
@@ -48,6 +56,8 @@ export function EdgeDetails({ arrow, networkOf, range, filters }) {
       ["Calls", figures ? `${accuracyMark(figures)}${whole(figures.count)} at ${rateOf(figures)}` : "not measured, " + connectionsOf(edges)],
       ["Failed", figures?.count > 0 && html`<span class=${isFailing(arrow) ? "bad" : ""}>${failuresOf(figures)}</span>`],
       [html`<${Term} name="p95" />`, figures && latencyOf(figures)],
+      ["Time waited", edges.every((edge) => edge.waitedPerSecond !== undefined) && duration(sumOf(edges, "waitedPerSecond")) + " per second"],
+      ["Messages", messagesOf(edges)],
       ["Waiting now", edges.some((edge) => edge.waiting !== undefined) && sumOf(edges, "waiting")],
       ["Source", figures && [figures.measuredBy, protocols, accuracyMark(figures) && figures.accuracy].filter(Boolean).join(", ")],
       ["Network now", network && html`<${Network} state=${network} />`]]} />

@@ -38,9 +38,14 @@ export function SeriesCharts({ result: { data, earlier }, range, marks, noun = "
   const common = { range, marks, step: data.stepSeconds || 60, rows: withIdleSteps(data, range.end), earlier: earlier?.series };
   const inexact = [data, ...(data.services ?? [])].find(accuracyMark)?.accuracy;
   const quantile = (/** @type {string} */ label, /** @type {string} */ colour) => ({ label, colour, fill: label === "p95", value: (/** @type {any} */ point) => (point.untimed ? undefined : point[label + "Seconds"]) });
+  const has = (/** @type {string} */ field) => data.series.some((/** @type {any} */ point) => point[field] !== undefined);
+  const line = (/** @type {string} */ label, /** @type {string} */ colour, /** @type {string} */ field) => ({ label, colour, fill: true, value: (/** @type {any} */ point) => point[field] });
   return html`<div class="pair">
     <${TimeChart} ...${common} title=${noun + " and errors per second" + (inexact ? ` (${inexact})` : "")} format=${compact} lines=${[
       { label: noun.toLowerCase(), colour: "there", fill: true, value: (/** @type {any} */ point) => point.perSecond },
       { label: "errors", colour: "bad", fill: true, value: (/** @type {any} */ point) => (point.perSecond * point.errors) / point.count || 0 }]} />
-    <${TimeChart} ...${common} title="Latency" format=${duration} lines=${[quantile("p50", "series1"), quantile("p95", "series2"), quantile("p99", "series9")]} /></div>`;
+    <${TimeChart} ...${common} title="Latency" format=${duration} lines=${[quantile("p50", "series1"), quantile("p95", "series2"), quantile("p99", "series9")]} />
+    ${has("waitedPerSecond") && html`<${TimeChart} ...${common} title="Time waited per second" format=${duration} lines=${[line("waited", "series2", "waitedPerSecond")]} />`}
+    ${has("messagesInPerSecond") && html`<${TimeChart} ...${common} title="Messages per second" format=${compact}
+      lines=${[line("in", "series1", "messagesInPerSecond"), line("out", "series2", "messagesOutPerSecond")]} />`}</div>`;
 }

@@ -57,6 +57,18 @@ public final class CallTotals {
         return waits;
     }
 
+    /** Adds time for which the caller has waited within the window. */
+    public void addWaited(long micros) {
+        counts.setWaitedMicros(counts.getWaitedMicros() + Math.max(0, micros));
+    }
+
+    /** Adds the messages that a broker has taken in and given out, and how many of them are estimated. */
+    public void addMessages(int in, int out, int estimated) {
+        counts.setMessagesIn(counts.getMessagesIn() + in)
+                .setMessagesOut(counts.getMessagesOut() + out)
+                .setMessagesEstimated(counts.getMessagesEstimated() + estimated);
+    }
+
     /** Adds a call that has no answer yet. */
     public void addWait(String operation, long micros) {
         waits.add(micros, 1);
@@ -119,6 +131,13 @@ public final class CallTotals {
                 .setClosedByServer(counts.getClosedByServer() + scaled(more.getClosedByServer(), factor))
                 .setSentBytes(counts.getSentBytes() + Math.round(more.getSentBytes() * factor))
                 .setReceivedBytes(counts.getReceivedBytes() + Math.round(more.getReceivedBytes() * factor));
+        if (more.hasWaitedMicros()) {
+            addWaited(Math.round(more.getWaitedMicros() * factor));
+        }
+        addMessages(
+                scaled(more.getMessagesIn(), factor),
+                scaled(more.getMessagesOut(), factor),
+                scaled(more.getMessagesEstimated(), factor));
         new TreeMap<>(more.getOperationsMap()).forEach((name, count) -> addOperation(name, scaled(count, factor)));
         for (CallFailures each : more.getFailuresList()) {
             addFailures(
@@ -216,6 +235,12 @@ public final class CallTotals {
         output.writeUInt32(CallCounts.CLOSED_BY_SERVER_FIELD_NUMBER, counts.getClosedByServer());
         output.writeUInt64(CallCounts.SENT_BYTES_FIELD_NUMBER, counts.getSentBytes());
         output.writeUInt64(CallCounts.RECEIVED_BYTES_FIELD_NUMBER, counts.getReceivedBytes());
+        if (counts.hasWaitedMicros()) {
+            output.writeUInt64(CallCounts.WAITED_MICROS_FIELD_NUMBER, counts.getWaitedMicros());
+        }
+        output.writeUInt32(CallCounts.MESSAGES_IN_FIELD_NUMBER, counts.getMessagesIn());
+        output.writeUInt32(CallCounts.MESSAGES_OUT_FIELD_NUMBER, counts.getMessagesOut());
+        output.writeUInt32(CallCounts.MESSAGES_ESTIMATED_FIELD_NUMBER, counts.getMessagesEstimated());
         output.writeUInt32(CallCounts.OPEN_FIELD_NUMBER, counts.getOpen());
         output.writeUInt32(CallCounts.UNACKNOWLEDGED_FIELD_NUMBER, counts.getUnacknowledged());
         output.writeUInt32(CallCounts.POLLING_FIELD_NUMBER, counts.getPolling());

@@ -28,6 +28,8 @@ class CallTotalsEncodingTest {
         totals.addClosed(9_000, 2, true);
         totals.latency().add(10_000, 3);
         totals.addWait("GET /", 11_000);
+        totals.addWaited(12_000);
+        totals.addMessages(13, 14, 15);
 
         assertThat(totals.build().getAllFields())
                 .hasSameSizeAs(CallCounts.getDescriptor().getFields());

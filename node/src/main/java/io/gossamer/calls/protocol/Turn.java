@@ -79,6 +79,9 @@ public interface Turn {
     /** The calls of a protocol that has many at once. Its recogniser leaves none to the turn. */
     Streams streams();
 
+    /** The calls of a protocol in which either side speaks at any time. The turn itself then counts for nothing. */
+    Requests requests();
+
     /** What follows is another protocol, as after a request for TLS, or is not what it seemed. The recogniser is dropped. */
     void handOver();
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** The limits and durations of what is kept of calls, and of the queries about them. */
 final class CallLimits {
-    /** The pairs of a node that have their own series, which are about 25 each. */
+    /** The pairs of a node that have their own series, which are about 30 each. */
     static final int PAIRS_MAX = 500;
 
     /** Of those, the pairs with an outside server. A crawler thus leaves room for the mesh's own servers. */

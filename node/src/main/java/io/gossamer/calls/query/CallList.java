@@ -79,6 +79,12 @@ final class CallList {
                 .setAccuracy(Accuracies.label(row.accuracy));
         sum.quantileSeconds(0.5).ifPresent(stats::setP50Seconds);
         sum.quantileSeconds(0.95).ifPresent(stats::setP95Seconds);
+        row.waitedPerSecond().ifPresent(stats::setWaitedPerSecond);
+        if (sum.hasMessages()) {
+            stats.setMessagesIn(sum.messagesIn)
+                    .setMessagesOut(sum.messagesOut)
+                    .setMessagesEstimated(sum.messagesEstimated);
+        }
         sum.commonestError().ifPresent(stats::setCommonestError);
         if (row.current) {
             stats.setConnectionsOpen(sum.open).setWaiting(sum.waiting);

@@ -20,6 +20,9 @@ final class CallSeries {
     static final String CALLS = "gossamer_calls";
     static final String OBSERVED = "gossamer_calls_observed_seconds";
     static final String DURATION = "gossamer_call_duration_seconds";
+    static final String WAITED = "gossamer_call_waited_seconds";
+    static final String MESSAGES = "gossamer_call_messages";
+    static final String ESTIMATED_MESSAGES = "gossamer_call_messages_estimated";
     static final String OPENED = "gossamer_call_connections_opened";
     static final String PROTOCOL = "gossamer_call_protocol";
 
@@ -69,6 +72,14 @@ final class CallSeries {
                 .name("gossamer_calls_failed")
                 .help("Calls and connects that count against the server.");
         CounterSnapshot.Builder opened = CounterSnapshot.builder().name(OPENED).help("Connections that were opened.");
+        CounterSnapshot.Builder waited = CounterSnapshot.builder()
+                .name(WAITED)
+                .help("Time for which the caller has waited, also for calls that still wait.");
+        CounterSnapshot.Builder messages =
+                CounterSnapshot.builder().name(MESSAGES).help("Messages that a broker has taken in or given out.");
+        CounterSnapshot.Builder estimated = CounterSnapshot.builder()
+                .name(ESTIMATED_MESSAGES)
+                .help("Messages that were not seen, and follow from their bytes.");
         GaugeSnapshot.Builder open =
                 GaugeSnapshot.builder().name("gossamer_call_connections_open").help("Connections that are open.");
         GaugeSnapshot.Builder waiting = GaugeSnapshot.builder()
@@ -94,6 +105,14 @@ final class CallSeries {
                             outcome -> count(calls, labels.add("outcome", outcome.label), (double) sum.count(outcome)));
             count(failed, labels, (double) sum.failed());
             count(opened, labels, (double) sum.opened);
+            if (!sum.lacksWaited || sum.waitedSeconds > 0) {
+                count(waited, labels, sum.waitedSeconds);
+            }
+            if (sum.hasMessages()) {
+                count(messages, labels.add("direction", "in"), (double) sum.messagesIn);
+                count(messages, labels.add("direction", "out"), (double) sum.messagesOut);
+                count(estimated, labels, (double) sum.messagesEstimated);
+            }
             set(open, labels, sum.open);
             set(waiting, labels, sum.waiting);
             sum.protocols.forEach(protocol -> set(protocols, labels.add("protocol", protocol), 1));
@@ -110,6 +129,9 @@ final class CallSeries {
                 calls.build(),
                 failed.build(),
                 opened.build(),
+                waited.build(),
+                messages.build(),
+                estimated.build(),
                 open.build(),
                 waiting.build(),
                 protocols.build(),

@@ -33,6 +33,14 @@ final class CallSum {
 
     final Set<String> protocols = new TreeSet<>();
     double latencySeconds;
+    double waitedSeconds;
+
+    /** Whether some of the calls were counted by a release that did not measure the time waited. */
+    boolean lacksWaited;
+
+    long messagesIn;
+    long messagesOut;
+    long messagesEstimated;
     long opened;
     long open;
     long waiting;
@@ -59,6 +67,11 @@ final class CallSum {
             addToBucket(latency.getFirstBucket() + i, (double) Integer.toUnsignedLong(latency.getCounts(i)));
         }
         latencySeconds += Math.max(0, latency.getSumMicros()) / 1e6;
+        waitedSeconds += Math.max(0, counts.getWaitedMicros()) / 1e6;
+        lacksWaited |= !counts.hasWaitedMicros();
+        messagesIn += Integer.toUnsignedLong(counts.getMessagesIn());
+        messagesOut += Integer.toUnsignedLong(counts.getMessagesOut());
+        messagesEstimated += Integer.toUnsignedLong(counts.getMessagesEstimated());
         opened += Integer.toUnsignedLong(counts.getOpened());
         addProtocol(counts.getProtocol());
     }
@@ -76,6 +89,11 @@ final class CallSum {
             addToBucket(sums.getFirstBucket() + i, sums.getBuckets(i));
         }
         sums.getProtocolsList().forEach(this::addProtocol);
+        waitedSeconds += sums.getWaitedSeconds();
+        lacksWaited |= !sums.hasWaitedSeconds();
+        messagesIn += sums.getMessagesIn();
+        messagesOut += sums.getMessagesOut();
+        messagesEstimated += sums.getMessagesEstimated();
         opened += sums.getOpened();
         open += sums.getOpen();
         waiting += sums.getWaiting();
@@ -117,6 +135,10 @@ final class CallSum {
 
     long calls() {
         return outcomes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    boolean hasMessages() {
+        return messagesIn + messagesOut > 0;
     }
 
     long failed() {
@@ -185,7 +207,13 @@ final class CallSum {
                 .addAllProtocols(protocols)
                 .setOpened(opened)
                 .setOpen(open)
-                .setWaiting(waiting);
+                .setWaiting(waiting)
+                .setMessagesIn(messagesIn)
+                .setMessagesOut(messagesOut)
+                .setMessagesEstimated(messagesEstimated);
+        if (!lacksWaited) {
+            sums.setWaitedSeconds(waitedSeconds);
+        }
         outcomes.forEach((outcome, count) -> sums.putOutcomes(outcome.label, count));
         errors.values().stream()
                 .sorted(COMMONEST_FIRST)

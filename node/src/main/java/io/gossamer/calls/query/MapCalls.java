@@ -6,6 +6,7 @@ import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.DependencyHistoryReply;
 import io.gossamer.proto.LocalCallsReply;
 import io.gossamer.proto.LocalCallsRequest;
+import io.gossamer.proto.RequestStats;
 import io.gossamer.proto.ServiceDependency;
 import io.gossamer.proto.ServiceDependencyLink;
 import java.util.ArrayList;
@@ -128,6 +129,12 @@ final class MapCalls implements MeasuredCalls {
                 .addAllProtocols(sum.protocols);
         sum.quantileSeconds(0.5).ifPresentOrElse(edge::setP50Seconds, () -> edge.setUntimed(true));
         sum.quantileSeconds(0.95).ifPresent(edge::setP95Seconds);
+        total.waitedPerSecond().ifPresent(edge::setWaitedPerSecond);
+        if (sum.hasMessages()) {
+            edge.setMessagesInPerSecond(total.messagesInPerSecond)
+                    .setMessagesOutPerSecond(total.messagesOutPerSecond)
+                    .setMessagesEstimated(sum.messagesEstimated > 0);
+        }
         if (total.current) {
             edge.setWaiting(sum.waiting);
         }
@@ -167,7 +174,15 @@ final class MapCalls implements MeasuredCalls {
                 .setStepSeconds((int) (stepped.getStepMillis() / 1000))
                 .setMeasuredBy("packets")
                 .setAccuracy(Accuracies.label(total.accuracy));
-        steps.forEach((start, step) -> reply.addSeries(step.describe().setStart(Timestamps.fromMillis(start))));
+        steps.forEach((start, step) -> {
+            RequestStats.Builder point = step.describe().setStart(Timestamps.fromMillis(start));
+            step.waitedPerSecond().ifPresent(point::setWaitedPerSecond);
+            if (total.sum.hasMessages()) {
+                point.setMessagesInPerSecond(step.messagesInPerSecond)
+                        .setMessagesOutPerSecond(step.messagesOutPerSecond);
+            }
+            reply.addSeries(point);
+        });
         total.sum.commonestErrors().forEach(error -> reply.addErrorsBuilder()
                 .setOutcome(error.getOutcome())
                 .setCode(error.getCode())

@@ -3,6 +3,7 @@ package io.gossamer.calls.query;
 import io.gossamer.proto.LocalCallsReply;
 import io.gossamer.proto.LocalCallsReply.Accuracy;
 import io.gossamer.proto.RequestStats;
+import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -13,6 +14,9 @@ final class MeshSum {
     final Set<String> calleeNodes = new TreeSet<>();
     Accuracy accuracy = Accuracy.EXACT;
     double perSecond;
+    double messagesInPerSecond;
+    double messagesOutPerSecond;
+    private double waitedPerSecond;
 
     /** Whether a node knows its present connections and waits. */
     boolean current;
@@ -22,6 +26,9 @@ final class MeshSum {
         long before = sum.calls();
         sum.add(pair.getSums());
         perSecond += (sum.calls() - before) / Math.max(1, seconds);
+        waitedPerSecond += pair.getSums().getWaitedSeconds() / Math.max(1, seconds);
+        messagesInPerSecond += pair.getSums().getMessagesIn() / Math.max(1, seconds);
+        messagesOutPerSecond += pair.getSums().getMessagesOut() / Math.max(1, seconds);
         accuracy = Accuracies.worse(accuracy, step.getAccuracy());
         current |= node.getPresent() && node.getObserving();
         if (!pair.getCallerNode().isEmpty()) {
@@ -30,6 +37,10 @@ final class MeshSum {
         if (!pair.getCalleeNode().isEmpty()) {
             calleeNodes.add(pair.getCalleeNode());
         }
+    }
+
+    OptionalDouble waitedPerSecond() {
+        return sum.lacksWaited ? OptionalDouble.empty() : OptionalDouble.of(waitedPerSecond);
     }
 
     RequestStats.Builder describe() {

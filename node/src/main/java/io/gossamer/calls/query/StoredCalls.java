@@ -27,6 +27,9 @@ final class StoredCalls {
     private final BooleanSupplier overdue;
     private boolean observed;
 
+    /** From when on the time waited has been recorded. */
+    private long waitedFromMillis = Long.MAX_VALUE;
+
     StoredCalls(SeriesSource store, String node, Selection selection, long toMillis, BooleanSupplier overdue) {
         this.store = store;
         this.node = node;
@@ -46,10 +49,20 @@ final class StoredCalls {
         if (!observed) {
             return false;
         }
-        selectPairs(
-                CallSeries.CALLS + "_total",
-                (labels, samples) -> increases(samples, (millis, calls) -> sum(millis, labels)
-                        .add(Outcome.of(labels.get("outcome")), Math.round(calls))));
+        selectPairs(CallSeries.WAITED + "_total", (labels, samples) -> {
+            waitedFromMillis = Math.min(waitedFromMillis, samples.time(0));
+            increases(samples, (millis, seconds) -> sum(millis, labels).waitedSeconds += seconds);
+        });
+        selectPairs(CallSeries.CALLS + "_total", (labels, samples) -> {
+            increases(samples, (millis, calls) -> sum(millis, labels)
+                    .add(Outcome.of(labels.get("outcome")), Math.round(calls)));
+            for (int i = 1; i < samples.size() && samples.time(i) < waitedFromMillis; i++) {
+                if (samples.time(i) > selection.fromMillis() && samples.value(i) > samples.value(i - 1)) {
+                    sum(samples.time(i), labels).lacksWaited = true;
+                }
+            }
+        });
+        readMessages();
         selectPairs(
                 CallSeries.OPENED + "_total",
                 (labels, samples) ->
@@ -70,6 +83,21 @@ final class StoredCalls {
         });
         cumulative.forEach((sum, counts) -> LatencyBounds.spread(counts, sum.buckets));
         return !cumulative.isEmpty();
+    }
+
+    private void readMessages() {
+        selectPairs(
+                CallSeries.MESSAGES + "_total",
+                (labels, samples) -> increases(samples, (millis, messages) -> {
+                    CallSum sum = sum(millis, labels);
+                    boolean in = labels.get("direction").equals("in");
+                    sum.messagesIn += in ? Math.round(messages) : 0;
+                    sum.messagesOut += in ? 0 : Math.round(messages);
+                }));
+        selectPairs(
+                CallSeries.ESTIMATED_MESSAGES + "_total",
+                (labels, samples) -> increases(
+                        samples, (millis, messages) -> sum(millis, labels).messagesEstimated += Math.round(messages)));
     }
 
     private CallSum sum(long millis, Labels labels) {

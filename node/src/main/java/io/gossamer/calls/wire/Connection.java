@@ -30,6 +30,7 @@ final class Connection {
     private final Conversation conversation = new Conversation(this);
     private final boolean isNew;
     private final long startMicros;
+    private final WaitClock connectClock = new WaitClock();
     private Endpoint client;
     private Endpoint server;
 
@@ -148,6 +149,7 @@ final class Connection {
         table.servers.add(server);
         CallCounts.Builder numbers = row(micros).numbers();
         numbers.setOpened(numbers.getOpened() + 1);
+        connectClock.add(row(micros), startMicros, micros);
     }
 
     /** An ICMP message has quoted one of its packets. */
@@ -164,6 +166,7 @@ final class Connection {
     private void failToConnect(CallFailures.Kind kind, long micros) {
         if (state == State.CONNECTING) {
             row(micros).addFailures(kind, "", "", "", 1);
+            connectClock.add(row(micros), startMicros, micros);
         }
         state = State.CLOSED;
         lastMicros = micros;
@@ -277,6 +280,7 @@ final class Connection {
             return true;
         }
         totals.waits().add(nowMicros - startMicros, 1);
+        connectClock.add(totals, startMicros, nowMicros);
         totals.numbers().setUnacknowledged(totals.numbers().getUnacknowledged() + 1);
         return false;
     }
@@ -296,6 +300,10 @@ final class Connection {
 
     StreamCalls newStreams() {
         return new StreamCalls(conversation, table);
+    }
+
+    OpenRequests newRequests() {
+        return new OpenRequests(conversation, table);
     }
 
     PathPatterns patterns() {

@@ -2,6 +2,7 @@ package io.gossamer.calls.wire;
 
 import io.gossamer.calls.protocol.Recogniser;
 import io.gossamer.calls.protocol.Recognisers;
+import io.gossamer.calls.protocol.Requests;
 import io.gossamer.calls.protocol.Segment;
 import io.gossamer.calls.protocol.Streams;
 import io.gossamer.calls.protocol.Turn;
@@ -36,6 +37,8 @@ final class Conversation implements Turn {
     private final Connection connection;
     private @Nullable Recogniser recogniser;
     private @Nullable StreamCalls streams;
+    private @Nullable OpenRequests requests;
+    private final WaitClock waitClock = new WaitClock();
     private String protocol = "";
     private State state = State.IDLE;
     private boolean clientSpoke;
@@ -219,6 +222,9 @@ final class Conversation implements Turn {
         if (streams != null) {
             streams.clear();
         }
+        if (requests != null) {
+            requests.clear();
+        }
     }
 
     /** Packets may have been missed. Only the next one can show whether the call still waits. */
@@ -226,6 +232,9 @@ final class Conversation implements Turn {
         unsure = true;
         if (streams != null) {
             streams.doubtWaits();
+        }
+        if (requests != null) {
+            requests.doubtWaits();
         }
     }
 
@@ -235,6 +244,9 @@ final class Conversation implements Turn {
         long waited = micros - askedMicros;
         if (streams != null) {
             streams.onClose(byServer);
+        }
+        if (requests != null) {
+            requests.onClose(byServer, crossed);
         }
         if (recogniser != null && recogniser.isInHandshake() && !(state == State.WAITING && !byServer)) {
             fail(
@@ -258,6 +270,7 @@ final class Conversation implements Turn {
             if (!wasIdle && !(waited < WireLimits.GOODBYE && (!byServer || mayBeGoodbye(reset)))) {
                 fail(byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED, "");
                 row().latency().add(Math.max(0, waited), 1);
+                waitClock.add(row(), askedMicros, micros);
             } else if (!byServer && !reset) {
                 unsure = true; // it may still be listening
                 return;
@@ -301,6 +314,7 @@ final class Conversation implements Turn {
             int ended = calls.addSuccessesTo(row, keepsOpenCalls) + calls.failures();
             if (!untimed) {
                 row.latency().add(micros, ended);
+                waitClock.add(row, askedMicros, answeredMicros);
             }
         }
         state = State.IDLE;
@@ -315,16 +329,19 @@ final class Conversation implements Turn {
             finish(false);
         }
         boolean streamWaits = streams != null && streams.endWindow(resending);
+        streamWaits |= requests != null && requests.endWindow(resending);
         CallTotals row = row();
         CallCounts.Builder numbers = row.numbers();
         numbers.setOpen(numbers.getOpen() + 1).setPolling(numbers.getPolling() + (polls() ? 1 : 0));
         boolean waits = awaitsAnswer() || (state == State.GREETING && connection.expectsGreeting());
         if (waits && !unsure && micros > beganMicros) {
             row.addWait(calls.operation(), micros - beganMicros);
+            waitClock.add(row, beganMicros, micros);
             numbers.setUnacknowledged(numbers.getUnacknowledged() + (resending ? 1 : 0));
         }
         if (isStalled() && !unsure) {
             row.addWait(calls.operation(), micros - repliedMicros);
+            waitClock.add(row, askedMicros, micros);
         }
         boolean blocked = waits && micros - beganMicros >= LASTING_MICROS;
         if (inTransaction && !unsure && !blocked && micros - transactionMicros >= LASTING_MICROS) {
@@ -466,6 +483,15 @@ final class Conversation implements Turn {
             streams = connection.newStreams();
         }
         return streams;
+    }
+
+    @Override
+    public Requests requests() {
+        state = State.IDLE;
+        if (requests == null) {
+            requests = connection.newRequests();
+        }
+        return requests;
     }
 
     @Override

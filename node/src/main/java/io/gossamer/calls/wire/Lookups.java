@@ -65,6 +65,7 @@ final class Lookups {
             return false;
         }
         fail(lookup, CallFailures.Kind.UNREACHABLE, "");
+        row(lookup).addWaited(query.micros - lookup.micros);
         return true;
     }
 
@@ -95,6 +96,7 @@ final class Lookups {
         }
         servers.add(lookup.server);
         row(lookup).latency().add(Math.max(0, packet.micros - lookup.micros), 1);
+        row(lookup).addWaited(packet.micros - lookup.micros);
         if (reply.status() == DnsMessage.NO_ERROR) {
             row(lookup).addSuccesses(reply.hasAnswers() ? lookup.name : "", 1);
             reply.addresses().forEach(address -> servers.name(address(address), lookup.name));
@@ -130,6 +132,7 @@ final class Lookups {
         lookups.values().removeIf(lookup -> {
             boolean late = nowMicros - lookup.micros >= WireLimits.LOOKUP_TIMEOUT;
             if (late && !lookup.done) {
+                row(lookup).addWaited(WireLimits.LOOKUP_TIMEOUT);
                 fail(lookup, CallFailures.Kind.UNREACHABLE, "");
             }
             return late || (lookup.done && nowMicros - lookup.micros > WireLimits.COPY);

@@ -149,6 +149,7 @@ final class Rows {
     /** Ends the window. */
     void drainTo(CallReport.Builder report) {
         rows.forEach((key, totals) -> {
+            totals.addWaited(0); // absent, it would be unknown
             CallReport.Row.Builder row = CallReport.Row.newBuilder()
                     .setClient(key.client() == null ? "" : text(key.client()))
                     .setServer(text(key.server().address()))

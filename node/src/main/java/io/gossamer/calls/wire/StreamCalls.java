@@ -12,6 +12,7 @@ import java.util.TreeMap;
 /** The open streams of one connection. Each has at most one call that waits. */
 final class StreamCalls implements Streams {
     private static final class Stream {
+        final WaitClock clock = new WaitClock();
         String pattern = "";
         boolean waits;
         boolean answered;
@@ -221,6 +222,7 @@ final class StreamCalls implements Streams {
                 row.addSuccesses(route(stream, false), 1);
             } else if (stream.waits && stream.call > Math.max(doubted, unsure) && waited(stream) > 0) {
                 row.addWait(route(stream, false), conversation.nowMicros() - stream.beganMicros);
+                stream.clock.add(row, stream.askedMicros, conversation.nowMicros());
                 sure++;
             }
         }
@@ -254,6 +256,7 @@ final class StreamCalls implements Streams {
     private CallTotals end(Stream stream) {
         CallTotals row = conversation.row();
         row.latency().add(waited(stream), 1);
+        stream.clock.add(row, stream.askedMicros, conversation.nowMicros());
         conversation.addTurn();
         return row;
     }

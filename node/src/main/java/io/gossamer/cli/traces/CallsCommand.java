@@ -14,6 +14,8 @@ import io.gossamer.proto.CallQueryGrpc;
 import io.gossamer.proto.CallsReply;
 import io.gossamer.proto.CallsRequest;
 import io.gossamer.text.Escape;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -33,7 +35,7 @@ import picocli.CommandLine.Parameters;
         name = "calls",
         description = {
             "Show the calls between programs, with their failures and latency.",
-            "Covers the last five minutes by default. WAITING counts the calls that have no answer now.",
+            "Covers the last five minutes by default. WAITED is the time that the caller waited in each second, and WAITING counts the calls that have no answer now.",
             "Example: gossamer calls PostgreSQL --since 1h"
         })
 public final class CallsCommand extends QueryCommand<CallsReply> {
@@ -42,6 +44,8 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
 
     /** The columns of numbers, and the gaps between all columns. */
     private static final int FIGURES_WIDTH = 48;
+
+    private static final int MESSAGES_WIDTH = 30;
 
     private static final int NAME_WIDTH_MIN = 12;
 
@@ -102,6 +106,7 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
             page.line(Tone.FAINT, omitted(reply));
         }
         explainMarks(pairs.stream().map(CallPairStats::getAccuracy), page);
+        listMessages(pairs, page);
         if (pairs.stream().anyMatch(CallPairStats::hasCommonestError)) {
             page.blank();
         }
@@ -111,6 +116,35 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
                 page.paragraph("  ", CallErrorFormatter.sentence(pair.getCommonestError()));
             }
         }
+    }
+
+    private void listMessages(List<CallPairStats> pairs, Page page) {
+        List<CallPairStats> clients = pairs.stream()
+                .filter(CallPairStats::hasMessagesIn)
+                .sorted(Comparator.comparing(this::callee).thenComparingLong(pair -> -pair.getMessagesIn()))
+                .toList();
+        if (clients.isEmpty()) {
+            return;
+        }
+        page.blank();
+        int width = Math.max(NAME_WIDTH_MIN, (page.columns() - MESSAGES_WIDTH) / 2);
+        page.table(messageTable(clients, Integer.MAX_VALUE), () -> messageTable(clients, width));
+        if (clients.stream().anyMatch(pair -> pair.getMessagesEstimated() > 0)) {
+            page.line(Tone.FAINT, "~ Estimated: some messages lay beyond the bytes that are read of each packet.");
+        }
+    }
+
+    private Table messageTable(List<CallPairStats> clients, int nameWidth) {
+        Table table = new Table().left("BROKER", "CLIENT").right("MESSAGES IN", "MESSAGES OUT");
+        for (CallPairStats pair : clients) {
+            String mark = pair.getMessagesEstimated() > 0 ? "~" : mark(pair.getAccuracy());
+            table.row(
+                    Cell.of(shortened(callee(pair), nameWidth)),
+                    Cell.of(shortened(caller(pair), nameWidth)),
+                    Cell.of((pair.getMessagesIn() > 0 ? mark : "") + pair.getMessagesIn()),
+                    Cell.of((pair.getMessagesOut() > 0 ? mark : "") + pair.getMessagesOut()));
+        }
+        return table;
     }
 
     private Table narrowTable(List<CallPairStats> pairs, int columns) {
@@ -126,18 +160,24 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
     }
 
     private Table table(List<CallPairStats> pairs, int callerWidth, int calleeWidth) {
-        Table table =
-                new Table().left("CALLER", "CALLEE", "PROTOCOL").right("PER SEC", "FAILED", "P50", "P95", "WAITING");
+        // Where names have to be shortened, the median makes room.
+        boolean wide = callerWidth == Integer.MAX_VALUE;
+        Table table = new Table().left("CALLER", "CALLEE", "PROTOCOL").right("PER SEC", "FAILED");
+        (wide ? table.right("P50") : table).right("P95", "WAITED", "WAITING");
         for (CallPairStats pair : pairs) {
-            table.row(
+            List<Cell> cells = new ArrayList<>(List.of(
                     Cell.of(shortened(caller(pair), callerWidth)),
                     Cell.of(shortened(callee(pair), calleeWidth)),
                     Cell.of(protocols(pair)),
                     Cell.of(mark(pair.getAccuracy()) + rate(pair.getPerSecond())),
-                    pair.getCalls() == 0 ? Cell.unknown() : errorRate(pair.getFailed(), pair.getCalls()),
-                    pair.hasP50Seconds() ? delay(pair.getP50Seconds()) : Cell.unknown(),
-                    pair.hasP95Seconds() ? delay(pair.getP95Seconds()) : Cell.unknown(),
-                    pair.hasWaiting() ? number(pair.getWaiting()) : Cell.unknown());
+                    pair.getCalls() == 0 ? Cell.unknown() : errorRate(pair.getFailed(), pair.getCalls())));
+            if (wide) {
+                cells.add(pair.hasP50Seconds() ? delay(pair.getP50Seconds()) : Cell.unknown());
+            }
+            cells.add(pair.hasP95Seconds() ? delay(pair.getP95Seconds()) : Cell.unknown());
+            cells.add(pair.hasWaitedPerSecond() ? delay(pair.getWaitedPerSecond()) : Cell.unknown());
+            cells.add(pair.hasWaiting() ? number(pair.getWaiting()) : Cell.unknown());
+            table.row(cells.toArray(Cell[]::new));
         }
         return table;
     }

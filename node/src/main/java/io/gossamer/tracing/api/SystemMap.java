@@ -237,6 +237,14 @@ final class SystemMap {
             if (packets.hasWaiting()) {
                 joined.setWaiting(packets.getWaiting());
             }
+            if (packets.hasWaitedPerSecond()) {
+                joined.setWaitedPerSecond(packets.getWaitedPerSecond());
+            }
+            if (packets.hasMessagesInPerSecond()) {
+                joined.setMessagesInPerSecond(packets.getMessagesInPerSecond())
+                        .setMessagesOutPerSecond(packets.getMessagesOutPerSecond())
+                        .setMessagesEstimated(packets.getMessagesEstimated());
+            }
         });
         return joined.build();
     }

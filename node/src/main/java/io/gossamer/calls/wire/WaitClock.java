@@ -1,0 +1,15 @@
+package io.gossamer.calls.wire;
+
+import io.gossamer.topology.CallTotals;
+
+/** Counts the time for which one connection or stream waits. A moment counts once, however many calls and windows share it. */
+final class WaitClock {
+    private long countedMicros = Long.MIN_VALUE;
+
+    void add(CallTotals row, long fromMicros, long untilMicros) {
+        if (untilMicros > Math.max(fromMicros, countedMicros)) {
+            row.addWaited(untilMicros - Math.max(fromMicros, countedMicros));
+            countedMicros = untilMicros;
+        }
+    }
+}
