@@ -7,8 +7,8 @@ import { SeriesCharts } from "./service-charts.js";
 import { TraceLink, whole } from "./shared.js";
 
 const OUTCOMES = { refused: "Connection refused", unreachable: "No answer", handshake: "Failed TLS handshake", dropped: "Closed without a reply",
-  abandoned: "Abandoned by the client", rejected: "Rejected", error: "Error" };
-const NOT_FAILED = ["rejected", "abandoned"];
+  abandoned: "Abandoned by the client", rejected: "Rejected", error: "Error", unknown: "Outcome not seen" };
+const NOT_FAILED = ["rejected", "abandoned", "unknown"];
 
 /** @param {{error: any}} props */
 function Reason({ error: { outcome, code, text, operation, traceId } }) {

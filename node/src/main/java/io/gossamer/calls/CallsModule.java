@@ -196,8 +196,10 @@ public final class CallsModule implements NodeModule {
 
     private void markCalled(CallWindow window) {
         List<CallParty> callees = window.getPairsList().stream()
-                .filter(pair ->
-                        pair.getCounts().getSucceeded() + pair.getCounts().getOneWay() > 0)
+                .filter(pair -> pair.getCounts().getSucceeded()
+                                + pair.getCounts().getUnknown()
+                                + pair.getCounts().getOneWay()
+                        > 0)
                 .map(CallWindow.Pair::getCallee)
                 .filter(local::isOwnProgram)
                 .distinct()

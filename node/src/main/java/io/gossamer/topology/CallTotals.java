@@ -35,6 +35,7 @@ public final class CallTotals {
     private final Latencies latency = new Latencies();
     private final Latencies lives = new Latencies();
     private final Latencies waits = new Latencies();
+    private final Latencies presumedWaits = new Latencies();
     private final Map<String, Integer> waitingMillis = new TreeMap<>();
     private final int[] closedAfterTurns = new int[TURNS_MAX + 1];
 
@@ -95,6 +96,15 @@ public final class CallTotals {
         addOperation(operation, count);
     }
 
+    /** Adds calls that have ended, but whose outcome was not seen. */
+    public void addUnknown(int count) {
+        counts.setUnknown(counts.getUnknown() + count);
+    }
+
+    public Latencies presumedWaits() {
+        return presumedWaits;
+    }
+
     private void addOperation(String operation, int count) {
         if (!operation.isEmpty() && (operations.size() < OPERATIONS_MAX || operations.containsKey(operation))) {
             operations.computeIfAbsent(operation, first -> new int[1])[0] += count;
@@ -127,6 +137,7 @@ public final class CallTotals {
         }
         counts.setOpened(counts.getOpened() + scaled(more.getOpened(), factor))
                 .setSucceeded(counts.getSucceeded() + scaled(more.getSucceeded(), factor))
+                .setUnknown(counts.getUnknown() + scaled(more.getUnknown(), factor))
                 .setOneWay(counts.getOneWay() + scaled(more.getOneWay(), factor))
                 .setClosedByServer(counts.getClosedByServer() + scaled(more.getClosedByServer(), factor))
                 .setSentBytes(counts.getSentBytes() + Math.round(more.getSentBytes() * factor))
@@ -161,6 +172,7 @@ public final class CallTotals {
                 .setPolling(counts.getPolling() + more.getPolling())
                 .setTransactionMillis(Math.max(counts.getTransactionMillis(), more.getTransactionMillis()));
         waits.add(more.getWaits(), 1);
+        presumedWaits.add(more.getPresumedWaits(), 1);
         more.getWaitingList().forEach(each -> addWaiting(each.getOperation(), each.getMillis()));
     }
 
@@ -177,6 +189,9 @@ public final class CallTotals {
         }
         if (waits.count() > 0) {
             built.setWaits(waits.toProto()).addAllWaiting(waiting());
+        }
+        if (presumedWaits.count() > 0) {
+            built.setPresumedWaits(presumedWaits.toProto());
         }
         if (lives.count() > 0) {
             built.setLives(lives.toProto());
@@ -212,6 +227,7 @@ public final class CallTotals {
             }
             write(output, CallCounts.LATENCY_FIELD_NUMBER, latency);
             write(output, CallCounts.WAITS_FIELD_NUMBER, waits);
+            write(output, CallCounts.PRESUMED_WAITS_FIELD_NUMBER, presumedWaits);
             for (CallCounts.Waiting each : waiting()) {
                 output.writeMessage(CallCounts.WAITING_FIELD_NUMBER, each);
             }
@@ -231,6 +247,7 @@ public final class CallTotals {
         output.writeString(CallCounts.PROTOCOL_FIELD_NUMBER, counts.getProtocol());
         output.writeUInt32(CallCounts.OPENED_FIELD_NUMBER, counts.getOpened());
         output.writeUInt32(CallCounts.SUCCEEDED_FIELD_NUMBER, counts.getSucceeded());
+        output.writeUInt32(CallCounts.UNKNOWN_FIELD_NUMBER, counts.getUnknown());
         output.writeUInt32(CallCounts.ONE_WAY_FIELD_NUMBER, counts.getOneWay());
         output.writeUInt32(CallCounts.CLOSED_BY_SERVER_FIELD_NUMBER, counts.getClosedByServer());
         output.writeUInt64(CallCounts.SENT_BYTES_FIELD_NUMBER, counts.getSentBytes());

@@ -12,6 +12,8 @@ class CallTotalsEncodingTest {
     @Test
     void theBytesHoldEveryField() throws Exception {
         CallTotals totals = new CallTotals();
+        totals.addUnknown(3);
+        totals.presumedWaits().add(7_000_000, 2);
         assertThat(CallCounts.parseFrom(totals.toByteString())).isEqualTo(totals.build());
         totals.numbers()
                 .setProtocol("http")

@@ -73,6 +73,7 @@ final class CallList {
                 .setCalls(sum.calls())
                 .setPerSecond(row.perSecond)
                 .setFailed(sum.failed())
+                .setUnknown(sum.count(Outcome.UNKNOWN))
                 .setRejected(sum.count(Outcome.REJECTED))
                 .setAbandoned(sum.count(Outcome.ABANDONED))
                 .setConnectionsOpened(sum.opened)

@@ -51,6 +51,7 @@ final class CallSum {
     /** Adds what happened in a window. */
     void add(CallCounts counts) {
         add(Outcome.SUCCESS, Integer.toUnsignedLong(counts.getSucceeded()));
+        add(Outcome.UNKNOWN, Integer.toUnsignedLong(counts.getUnknown()));
         for (CallFailures failures : counts.getFailuresList()) {
             Outcome outcome = Outcome.of(failures.getKind());
             add(outcome, Integer.toUnsignedLong(failures.getCount()));
@@ -163,7 +164,9 @@ final class CallSum {
     Optional<CallPairStats.Error> commonestError() {
         return outcomes.keySet().stream()
                 .filter(outcome -> outcome != Outcome.SUCCESS)
-                .max(Comparator.comparing((Outcome outcome) -> outcome.failed).thenComparingLong(this::count))
+                .max(Comparator.comparing((Outcome outcome) -> outcome.failed)
+                        .thenComparing(outcome -> outcome != Outcome.UNKNOWN)
+                        .thenComparingLong(this::count))
                 .map(outcome -> errors.values().stream()
                         .filter(error -> error.getOutcome().equals(outcome.label))
                         .min(COMMONEST_FIRST)

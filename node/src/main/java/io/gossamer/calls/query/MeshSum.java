@@ -30,6 +30,7 @@ final class MeshSum {
         messagesInPerSecond += pair.getSums().getMessagesIn() / Math.max(1, seconds);
         messagesOutPerSecond += pair.getSums().getMessagesOut() / Math.max(1, seconds);
         accuracy = Accuracies.worse(accuracy, step.getAccuracy());
+        accuracy = sum.count(Outcome.UNKNOWN) > 0 ? Accuracy.INCOMPLETE : accuracy;
         current |= node.getPresent() && node.getObserving();
         if (!pair.getCallerNode().isEmpty()) {
             callerNodes.add(pair.getCallerNode());

@@ -47,8 +47,11 @@ final class NodeCalls implements MultiCollector {
                 CallPair admitted = table.admit(CallPair.of(pair), lastMillis);
                 rows.add(new CountedWindow.Row(admitted, pair.getCounts()));
                 if (admitted.isOther()) {
-                    unnamed.addAndGet(
-                            Math.max(0, pair.getCounts().getSucceeded() + CallTotals.failed(pair.getCounts())));
+                    unnamed.addAndGet(Math.max(
+                            0,
+                            pair.getCounts().getSucceeded()
+                                    + pair.getCounts().getUnknown()
+                                    + CallTotals.failed(pair.getCounts())));
                 }
             }
         }

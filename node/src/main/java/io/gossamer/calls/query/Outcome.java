@@ -14,7 +14,7 @@ enum Outcome {
     ERROR(true),
     REJECTED(false),
     ABANDONED(false),
-    /** Of a kind that only a later release knows. */
+    /** It was not seen, or is of a kind that only a later release knows. */
     UNKNOWN(false);
 
     static final List<Outcome> ALL = List.of(values());

@@ -23,6 +23,9 @@ final class CallErrorFormatter {
         if (pair.getAbandoned() > 0) {
             parts.add(pair.getAbandoned() + " abandoned");
         }
+        if (pair.getUnknown() > 0) {
+            parts.add(pair.getUnknown() + " unknown");
+        }
         return CallsCommand.mark(pair.getAccuracy())
                 + pair.getCalls()
                 + (pair.getCalls() == 1 ? " call" : " calls")
@@ -39,6 +42,7 @@ final class CallErrorFormatter {
                     case "dropped" -> error.getCode().isEmpty() ? "closed by the server without a reply" : "reply";
                     case "abandoned" -> "abandoned by the client";
                     case "rejected" -> error.getCode().isEmpty() ? "rejected" : "rejected with";
+                    case "unknown" -> error.getCode().isEmpty() ? "outcome not seen" : "status not seen in";
                     default -> "error";
                 };
         return error.getCount() + " × " + what

@@ -236,7 +236,9 @@ public final class CallsCommand extends QueryCommand<CallsReply> {
             page.line(Tone.FAINT, "~ Estimated: a busy host was watched for only a part of the time.");
         }
         if (marks.contains("≥")) {
-            page.line(Tone.FAINT, "≥ Incomplete: an observer missed packets, or the server is on a host without one.");
+            page.line(
+                    Tone.FAINT,
+                    "≥ Incomplete: an observer missed packets or outcomes, or the server is on a host without one.");
         }
     }
 }
