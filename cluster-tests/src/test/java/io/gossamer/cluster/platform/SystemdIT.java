@@ -58,7 +58,7 @@ class SystemdIT {
                 gossamer init
                 # The machine's other tests share its counter of OOM kills.
                 echo 'alerting: {receivers: [{name: ops, type: webhook, url: "%s"}], rules: {host_oom_kill: {enabled: false}}}' >>/etc/gossamer/gossamer.yaml
-                systemctl enable --now gossamer
+                systemctl enable --now gossamer-logs.socket gossamer
                 until [ -e /run/gossamer/reloadable ]; do systemctl reload gossamer; sleep 0.2; done
                 systemctl reload gossamer
                 """.formatted(SystemdHost.WEBHOOK));
@@ -81,7 +81,9 @@ class SystemdIT {
                 unit worker 'echo lost the queue, password=hunter2secret; sleep 1; exit 3'
                 unit dump 'echo no such table; sleep 1; exit 2' Type=oneshot
                 printf '[Timer]\\nOnActiveSec=1\\nAccuracySec=1\\n' >/etc/systemd/system/dump.timer
-                systemctl start worker dump.timer
+                install -d -m 700 /var/log/ledger
+                unit ledger '(umask 077; while sleep 1; do echo the books are closed >>/var/log/ledger/app.log; done) & exec perl -e sleep'
+                systemctl start worker dump.timer ledger
                 fallocate -l 8M /home/big
                 """);
         assertThat(host.sh("gossamer status || true")).contains("Cannot reach the file system /srv/private/data");
@@ -95,6 +97,7 @@ class SystemdIT {
                                 "host_disk_full: /home on db-1 is full.*")))
                 .isEmpty();
         assertThat(host.sh("gossamer programs || true")).containsPattern("old.service +failed, ignored");
+        host.await(60, "gossamer logs books", "the books are closed");
         assertThat(host.sh("systemctl show -P NRestarts gossamer")).isEqualTo("0");
     }
 

@@ -89,12 +89,22 @@ public final class InitCommand extends Verb {
             description = "Only add the helper that measures calls to an existing service, and restart the service.")
     boolean addCalls;
 
+    @Option(
+            names = "--no-log-helper",
+            description = "With --service, leave out the helper that opens the logs of programs in /var/log.")
+    boolean noLogHelper;
+
+    @Option(
+            names = "--add-log-helper",
+            description = "Only add the helper that opens logs to an existing service, and restart the service.")
+    boolean addLogHelper;
+
     @Override
     protected ExitCode run() throws IOException, InterruptedException {
         if (noCalls && (calls || addCalls)) {
             throw new CommandException(ExitCode.USAGE, "--no-calls contradicts " + (calls ? "--calls" : "--add-calls"));
         }
-        if (addDocker || addCalls) {
+        if (addDocker || addCalls || addLogHelper) {
             return addHelpers();
         }
         Path file = destination();
@@ -163,6 +173,9 @@ public final class InitCommand extends Verb {
         if (service && DockerHelperService.hasEngine()) {
             offerDockerHelper(out);
         }
+        if (service) {
+            offerLogHelper(out);
+        }
         if (service && !measuresCalls) {
             CallsHelperService.turnOff();
             out.println(CallsHelperService.ADD_LATER);
@@ -195,6 +208,20 @@ public final class InitCommand extends Verb {
         }
     }
 
+    private void offerLogHelper(PrintStream out) throws IOException, InterruptedException {
+        if (noLogHelper) {
+            LogHelperService.turnOff();
+            out.println(LogHelperService.ADD_LATER);
+            return;
+        }
+        try {
+            LogHelperService.setUp(out);
+        } catch (CommandException failed) {
+            terminal().err().println("gossamer: " + failed.getMessage());
+            out.println(LogHelperService.ADD_LATER);
+        }
+    }
+
     /** A host that cannot run the helper still gets its daemon. */
     private void offerCallsHelper(PrintStream out, boolean forService) throws IOException, InterruptedException {
         if (!forService) {
@@ -212,10 +239,11 @@ public final class InitCommand extends Verb {
     }
 
     private ExitCode addHelpers() throws IOException, InterruptedException {
-        String option = addDocker ? "--add-docker" : "--add-calls";
+        String option = addDocker ? "--add-docker" : addCalls ? "--add-calls" : "--add-log-helper";
         if (noDocker
                 || calls
                 || noCalls
+                || noLogHelper
                 || force
                 || secretFile != null
                 || settings.file != null
@@ -233,6 +261,9 @@ public final class InitCommand extends Verb {
         SystemService.user();
         if (addDocker) {
             DockerHelperService.setUp(terminal().out());
+        }
+        if (addLogHelper) {
+            LogHelperService.setUp(terminal().out());
         }
         if (addCalls) {
             CallsHelperService.prepareDaemon();
@@ -314,6 +345,7 @@ public final class InitCommand extends Verb {
 
     private boolean runsUnwantedHelper(boolean measuresCalls) throws IOException {
         return (!measuresCalls && SystemService.isEnabled(CallsHelperService.UNIT))
+                || (noLogHelper && SystemService.isEnabled(LogHelperService.SOCKET))
                 || (noDocker && SystemService.isEnabled(DockerHelperService.UNIT));
     }
 

@@ -325,6 +325,7 @@ final class UnitTracker {
     private boolean isIgnored(Unit unit, Collection<Server> servers, HostWatchConfig config) {
         return unit.state.isShortLived()
                 || unit.name.equals("gossamer-calls.service") // host_blind warns of it, and no user is affected
+                || unit.name.startsWith("gossamer-logs.") // the list of programs names the logs that are missed
                 || old.units().contains(unit.name)
                 || config.ignored().stream().anyMatch(unit::matches)
                 || servers.stream()

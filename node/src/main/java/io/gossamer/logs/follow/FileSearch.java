@@ -1,5 +1,6 @@
 package io.gossamer.logs.follow;
 
+import io.gossamer.logs.helper.LogPolicy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
@@ -31,10 +32,15 @@ final class FileSearch {
     private final Map<Path, Listing> listings = new HashMap<>();
     private Map<Path, Listing> earlier = Map.of();
     private int repeats;
+    private final ClosedLogs closed;
+
+    FileSearch(ClosedLogs closed) {
+        this.closed = closed;
+    }
 
     /** The search after this one, which lists only the directories that have changed. */
     FileSearch next() {
-        FileSearch next = new FileSearch();
+        FileSearch next = new FileSearch(closed);
         if (repeats < REPEATS_MAX) {
             next.earlier = listings;
             next.repeats = repeats + 1;
@@ -69,14 +75,16 @@ final class FileSearch {
             if (Math.max(found.size(), entries.size()) >= LISTED_MAX) {
                 throw new IOException("only its first 10,000 files are searched");
             }
-        } else if (Files.isDirectory(parent)) {
-            if (!Files.isExecutable(parent)) {
+        } else if (Files.isDirectory(parent) || closed.isHiddenDirectory(parent)) {
+            Path child = part.isEmpty()
+                    ? parent
+                    : parent.resolve(FileNames.path("/" + part).getFileName());
+            if (Files.isExecutable(parent) || closed.children(parent).contains(child)) {
+                found.add(child);
+            } else if (!LogPolicy.isNamedLikeLog(part)) {
+                // The helper would not list it, so it may exist.
                 throw new AccessDeniedException(parent.toString());
             }
-            found.add(
-                    part.isEmpty()
-                            ? parent
-                            : parent.resolve(FileNames.path("/" + part).getFileName()));
         }
     }
 
@@ -87,7 +95,7 @@ final class FileSearch {
             found = earlier.get(directory);
             if (found == null || stamp.isEmpty() || !stamp.equals(found.stamp())) {
                 found = new Listing(
-                        children(directory).stream()
+                        children(directory, closed).stream()
                                 .map(path -> new Entry(path, FileNames.name(path)))
                                 .toList(),
                         stamp);
@@ -97,7 +105,8 @@ final class FileSearch {
         return found.entries();
     }
 
-    private static List<Object> stamp(Path directory) {
+    /** See {@link Listing}. */
+    static List<Object> stamp(Path directory) {
         try {
             BasicFileAttributes found = Files.readAttributes(directory, BasicFileAttributes.class);
             return found.fileKey() != null
@@ -109,6 +118,14 @@ final class FileSearch {
         } catch (IOException gone) {
             return List.of();
         }
+    }
+
+    /** Asks the helper about a directory that this user may not list or enter. */
+    static List<Path> children(Path directory, ClosedLogs closed) throws IOException {
+        boolean isClosed = Files.isDirectory(directory)
+                ? !Files.isReadable(directory) || !Files.isExecutable(directory)
+                : closed.isHiddenDirectory(directory);
+        return isClosed ? closed.children(directory) : children(directory);
     }
 
     /** Nothing, if it is not a directory. */

@@ -23,7 +23,7 @@ import org.jspecify.annotations.NullMarked;
 record LogAccess(String user) {
     static final LogAccess OF_DAEMON = new LogAccess(ownUser());
 
-    private static final String NO_COMMAND = "Grant the daemon's user read access.";
+    static final String NO_COMMAND = "Grant the daemon's user read access.";
     private static final Pattern LOG_DIRECTORY = Pattern.compile("(?!.*/var/log$).*/logs?(?:/.*)?");
     /** A default list here would also apply to files that containers get, such as resolv.conf, and break them. */
     private static final Pattern CONTAINER_FILES = Pattern.compile("/(?:docker|containers|pods)(?:/|$)");

@@ -1,5 +1,6 @@
 package io.gossamer.logs.follow;
 
+import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.BlindSpot;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -107,7 +109,7 @@ final class LogCoverage {
         return reply.build();
     }
 
-    /** A server is not listed as one if it has only a Unix socket, or if the owner of its port is unknown. */
+    /** A server is not listed as one if the owner of its socket is unknown. */
     private void addUnlisted(HostPrograms.Builder reply) {
         Set<String> names = new TreeSet<>(paths.keySet());
         failures.forEach(failure -> names.add(failure.source().service()));
@@ -125,6 +127,7 @@ final class LogCoverage {
     /** @param traced whether spans say all about the program's requests */
     private List<BlindSpot> ofFiles(String name, boolean traced) {
         List<BlindSpot> spots = new ArrayList<>();
+        Map<String, List<BlindSpot>> byFix = new LinkedHashMap<>();
         failures.stream()
                 .filter(failure -> failure.source().service().equals(name))
                 .map(LogFiles.Failure::description)
@@ -133,7 +136,11 @@ final class LogCoverage {
                 .sorted(Comparator.comparing(
                                 (BlindSpot spot) -> !spot.getProblem().contains("access"))
                         .thenComparing(BlindSpot::getProblem))
+                .forEach(spot -> byFix.computeIfAbsent(spot.getFix(), first -> new ArrayList<>())
+                        .add(spot));
+        byFix.values().stream()
                 .limit(UNREADABLE_LISTED_MAX)
+                .map(LogCoverage::merged)
                 .forEach(spots::add);
         Map<String, Seen> channels = traced ? Map.of() : seen.getOrDefault(name, Map.of());
         List<String> unknown = new ArrayList<>();
@@ -165,6 +172,16 @@ final class LogCoverage {
         return spots;
     }
 
+    private static BlindSpot merged(List<BlindSpot> withOneFix) {
+        BlindSpot first = withOneFix.get(0);
+        return withOneFix.size() == 1
+                ? first
+                : first.toBuilder()
+                        .setProblem(first.getProblem() + " The same step helps with "
+                                + Phrases.count(withOneFix.size() - 1, "more log") + ".")
+                        .build();
+    }
+
     private static String listed(List<String> files) {
         int shown = Math.min(5, files.size());
         return Escape.line(String.join(", ", files.subList(0, shown)))
@@ -194,7 +211,8 @@ final class LogCoverage {
                 .map(step -> spot("no_requests", "No request has appeared in its logs.", step));
     }
 
-    static BlindSpot cannotRead(Path path, String pattern, Exception cause) {
+    /** @param lacksHelper whether the log helper might read it, and is not set up */
+    static BlindSpot cannotRead(Path path, String pattern, Exception cause, boolean lacksHelper) {
         String problem = "Cannot read the logs in " + Escape.line(FileNames.text(path));
         if (!(cause instanceof AccessDeniedException)) {
             return spot(
@@ -202,9 +220,14 @@ final class LogCoverage {
                     problem + ": " + Escape.line(String.valueOf(cause.getMessage())) + ".",
                     cause instanceof LogOpener.OwnFileException
                             ? "Remove the link, or move the log."
-                            : "Check host.logs.files.");
+                            : cause instanceof ClosedLogs.HelperException ofHelper
+                                    ? ofHelper.remedy
+                                    : "Check host.logs.files.");
         }
-        return spot("unreadable", problem + ".", LogAccess.OF_DAEMON.remedy(path, pattern));
+        return spot(
+                "unreadable",
+                problem + ".",
+                lacksHelper ? "Run: sudo gossamer init --add-log-helper" : LogAccess.OF_DAEMON.remedy(path, pattern));
     }
 
     private static BlindSpot spot(String kind, String problem, String fix) {

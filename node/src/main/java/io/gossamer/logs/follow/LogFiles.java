@@ -73,7 +73,7 @@ final class LogFiles implements Closeable {
     private final byte[] buffer = new byte[READ_BYTES];
     private final List<FollowedFile> pending = new ArrayList<>();
     private OptionalLong lastSearchNanos = OptionalLong.empty();
-    private FileSearch search = new FileSearch();
+    private FileSearch search;
     private final ReadOrder order = new ReadOrder();
     private boolean batchFull;
 
@@ -84,8 +84,9 @@ final class LogFiles implements Closeable {
         this.node = node;
         this.zone = zone;
         this.programs = programs;
-        opener = new LogOpener(dataDirectory);
-        rotatedFiles = new RotatedFiles(opener, dataDirectory);
+        opener = new LogOpener(dataDirectory, programs.closed);
+        rotatedFiles = new RotatedFiles(opener, programs.closed, dataDirectory);
+        search = new FileSearch(programs.closed);
     }
 
     /** Takes up the positions of the daemon's last run. */
@@ -170,7 +171,7 @@ final class LogFiles implements Closeable {
                     search.expand(source.pattern(), (directory, e) -> fail(source, directory, e)).stream()
                             .filter(path -> !COMPRESSED.matcher(path.toString()).matches()
                                     && (!source.isDiscovered() || StandardLogs.mayFollow(path)))
-                            .flatMap(path -> FileInfo.of(path).stream())
+                            .flatMap(path -> programs.closed.info(path).stream())
                             .sorted(Comparator.comparing(FileInfo::modified))
                             .toList();
             for (FileInfo file : found) {
@@ -211,7 +212,7 @@ final class LogFiles implements Closeable {
             return;
         }
         LogFilePosition known = closed.get(info.key());
-        boolean readable = Files.isReadable(info.path());
+        boolean readable = Files.isReadable(info.path()) || programs.closed.offers(info.path());
         // A file's past is not imported, nor is what it gathers until access is granted. But logrotate creates a file
         // before it grants access.
         if (known == null ? !searched.contains(source.pattern()) : !readable && known.getHeadLength() == 0) {
@@ -384,7 +385,9 @@ final class LogFiles implements Closeable {
     private void fail(FileSource source, Path path, Exception cause) {
         // Access to a system log would not help, because discovery does not follow it.
         if (!source.isDiscovered() || !StandardLogs.isSystemLog(path)) {
-            failures.add(new Failure(source, LogCoverage.cannotRead(path, source.pattern(), cause)));
+            failures.add(new Failure(
+                    source,
+                    LogCoverage.cannotRead(path, source.pattern(), cause, programs.closed.lacksHelperFor(path))));
         }
     }
 

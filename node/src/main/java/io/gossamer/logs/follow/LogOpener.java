@@ -2,6 +2,7 @@ package io.gossamer.logs.follow;
 
 import com.sun.jna.Native;
 import com.sun.jna.NativeLibrary;
+import io.gossamer.logs.helper.ReceivedFile;
 import io.gossamer.text.TextFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -35,8 +36,10 @@ final class LogOpener {
     }
 
     private final Path dataDirectory;
+    private final ClosedLogs closed;
 
-    LogOpener(Path dataDirectory) {
+    LogOpener(Path dataDirectory, ClosedLogs closed) {
+        this.closed = closed;
         this.dataDirectory = dataDirectory;
     }
 
@@ -56,6 +59,9 @@ final class LogOpener {
             check(file, real, real);
             return FileChannel.open(real, LinkOption.NOFOLLOW_LINKS);
         }
+        if (!Files.isReadable(file.path()) && !Files.notExists(file.path())) {
+            return openWithHelper(file);
+        }
         int descriptor = Calls.open(FileNames.terminatedBytes(file.path()), O_PATH | O_CLOEXEC);
         if (descriptor < 0) {
             throw new NoSuchFileException(file.path().toString());
@@ -66,6 +72,17 @@ final class LogOpener {
             return FileChannel.open(pinned);
         } finally {
             Calls.close(descriptor);
+        }
+    }
+
+    private FileChannel openWithHelper(FileInfo file) throws IOException {
+        ReceivedFile received = closed.open(file);
+        try {
+            check(file, received.pinned(), RotatedFiles.realPath(file.path()));
+            return received;
+        } catch (IOException | RuntimeException e) {
+            received.close();
+            throw e;
         }
     }
 

@@ -1,6 +1,7 @@
 package io.gossamer.logs.follow;
 
 import io.gossamer.inventory.Pods;
+import io.gossamer.logs.helper.LogHelperClient;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramLogPaths;
 import io.gossamer.time.Clock;
@@ -34,14 +35,18 @@ final class ProgramLogs {
     /** The pods whose containers write logs here. */
     volatile Pods pods = Pods.NONE;
 
+    /** For the thread that writes. */
+    final ClosedLogs closed;
+
     ProgramLogs(StandardLogs standard, Clock clock) {
+        closed = new ClosedLogs(LogHelperClient.OF_SERVICE, clock);
         this.standard = standard;
         this.clock = clock;
     }
 
     /** @param running servers first */
     void update(List<Program> running) {
-        FileSearch search = new FileSearch();
+        FileSearch search = new FileSearch(closed);
         Map<String, ProgramLogPaths> next = new LinkedHashMap<>();
         Map<String, String> pids = new HashMap<>();
         for (Program found : running) {

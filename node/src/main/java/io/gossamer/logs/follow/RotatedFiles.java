@@ -54,9 +54,11 @@ final class RotatedFiles {
     }
 
     private final LogOpener opener;
+    private final ClosedLogs closed;
     private final Path scratch;
 
-    RotatedFiles(LogOpener opener, Path dataDirectory) {
+    RotatedFiles(LogOpener opener, ClosedLogs closed, Path dataDirectory) {
+        this.closed = closed;
         this.opener = opener;
         scratch = dataDirectory.resolve("log-unpacked");
     }
@@ -70,7 +72,7 @@ final class RotatedFiles {
     /** @param taken the keys of the files that are followed already */
     Optional<Found> find(LogFilePosition position, Set<String> taken) {
         Path path = FileNames.path(position.getPath());
-        return FileInfo.of(path)
+        return closed.info(path)
                 .filter(file -> file.key().equals(position.getFileKey()) && !taken.contains(file.key()))
                 .flatMap(file -> openIfHolds(file, position))
                 .or(() -> search(path, position, taken, false))
@@ -84,7 +86,7 @@ final class RotatedFiles {
                 Pattern.compile(Pattern.quote(FileNames.name(FileNames.path(log))) + "[.-]\\d[\\d-]*(\\.(gz|xz|zst))?");
         return children(Objects.requireNonNull(found.path().getParent()))
                 .filter(other -> rotation.matcher(FileNames.name(other)).matches())
-                .flatMap(other -> FileInfo.of(other).stream())
+                .flatMap(other -> closed.info(other).stream())
                 .filter(file -> file.modified().compareTo(found.modified()) > 0 && !taken.contains(keyOf(file)))
                 .sorted(Comparator.comparing(FileInfo::modified))
                 .limit(TRIED_MAX)
@@ -101,15 +103,13 @@ final class RotatedFiles {
         Stream<Supplier<Stream<Path>>> nearestFirst = Stream.of(
                 () -> children(home),
                 () -> Stream.concat(children(home), configuredOldDirectories(home))
-                        .flatMap(RotatedFiles::children)
+                        .flatMap(this::children)
                         .filter(related),
-                () -> children(home.resolve(".."))
-                        .flatMap(RotatedFiles::children)
-                        .filter(related));
+                () -> children(home.resolve("..")).flatMap(this::children).filter(related));
         return nearestFirst
                 .map(paths -> paths.get()
                         .filter(other -> isCompressed(other) == compressed)
-                        .flatMap(other -> FileInfo.of(other).stream())
+                        .flatMap(other -> closed.info(other).stream())
                         .filter(file -> !taken.contains(keyOf(file))
                                 && (file.key().equals(position.getFileKey()) || related.test(file.path())))
                         .sorted(Comparator.comparing(
@@ -135,15 +135,15 @@ final class RotatedFiles {
         }
     }
 
-    private static Stream<Path> children(Path directory) {
+    private Stream<Path> children(Path directory) {
         try {
-            return FileSearch.children(directory).stream();
+            return FileSearch.children(directory, closed).stream();
         } catch (IOException unreadable) {
             return Stream.empty();
         }
     }
 
-    private static Stream<Path> configuredOldDirectories(Path home) {
+    private Stream<Path> configuredOldDirectories(Path home) {
         return Stream.concat(Stream.of(Path.of("/etc/logrotate.conf")), children(Path.of("/etc/logrotate.d")))
                 .flatMap(file -> OLD_DIRECTORY.matcher(textOf(file)).results())
                 .map(match -> match.group(1).strip())

@@ -3,6 +3,7 @@ package io.gossamer.logs.follow;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gossamer.core.os.ProcFiles;
+import io.gossamer.logs.helper.LogPolicy;
 import io.gossamer.proto.Program;
 import io.gossamer.topology.Product;
 import io.gossamer.topology.WorkloadName;
@@ -37,8 +38,7 @@ final class StandardLogs {
     private static final Pattern RUNTIME =
             Pattern.compile("(?:java|node|nodejs|python|ruby|perl|php|dotnet|bundle)[\\d.]*");
     /** Any user can give a process such a name, so these logs are followed only when they are listed. */
-    private static final Pattern SYSTEM_LOG = Pattern.compile(
-            "/log/(?:auth|audit|secure|sudo|sssd|kern|user|mail|daemon|cron|boot|bootstrap|syslog|messages|journal|private|installer|anaconda|cloud-init|cloud-init-output|apt|dpkg|dnf|yum|pods|containers|gossamer)[./]");
+    private static final Pattern SYSTEM_LOG = Pattern.compile("/log/(?:" + LogPolicy.SYSTEM_NAMES + ")[./]");
 
     private static final Pattern LOG_NAME =
             Pattern.compile(".*(?:[._-]log(?:[._-][\\d._-]*(?:txt)?)?|\\.out|\\.err|/log/.*|/logs/.*)");

@@ -2,7 +2,9 @@ package io.gossamer.logs.follow;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossamer.logs.helper.LogHelperClient;
 import io.gossamer.text.TextFiles;
+import io.gossamer.time.ManualClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
@@ -15,7 +17,9 @@ class LogOpenerTest {
         TextFiles.reserve(secrets);
         Path link = Files.createSymbolicLink(
                 root.resolve("app.log"), Files.writeString(secrets.resolve("password"), "hunter2"));
-        assertThatThrownBy(() -> new LogOpener(root.resolve("data"))
+        assertThatThrownBy(() -> new LogOpener(
+                                root.resolve("data"),
+                                new ClosedLogs(new LogHelperClient(root.resolve("none"), root), new ManualClock()))
                         .open(FileInfo.of(link).orElseThrow()))
                 .isInstanceOf(LogOpener.OwnFileException.class);
     }

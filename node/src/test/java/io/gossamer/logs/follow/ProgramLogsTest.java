@@ -218,14 +218,14 @@ class ProgramLogsTest {
         for (String name : List.of("error.log", "shop-access.log", "error.log")) {
             failures.add(new LogFiles.Failure(
                     FileSource.ofProgram(name, "nginx"),
-                    LogCoverage.cannotRead(root.resolve(name), name, new AccessDeniedException(name))));
+                    LogCoverage.cannotRead(root.resolve(name), name, new AccessDeniedException(name), false)));
         }
         coverage.setSources(Map.of(), failures, false);
         HostPrograms host =
                 HostPrograms.newBuilder().addPrograms(server(1, "nginx", 0)).build();
         assertThat(coverage.addTo(host, true).getPrograms(0).getBlindSpotsList())
-                .satisfiesExactly(
-                        first -> assertThat(first.getProblem()).contains("shop-access.log"),
-                        second -> assertThat(second.getProblem()).contains("error.log"));
+                .singleElement()
+                .satisfies(spot -> assertThat(spot.getProblem())
+                        .endsWith("shop-access.log. The same step helps with 1 more log."));
     }
 }
