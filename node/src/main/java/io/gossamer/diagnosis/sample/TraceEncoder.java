@@ -16,6 +16,7 @@ import io.gossamer.storage.trace.TraceStore;
 import io.gossamer.telemetry.query.Templates;
 import io.gossamer.telemetry.spans.Flags;
 import io.gossamer.text.Escape;
+import io.gossamer.text.StackTraces;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
 import java.nio.ByteBuffer;
@@ -178,7 +179,8 @@ final class TraceEncoder {
         Flags.read(entry.log().getAttributesList(), (key, variant) -> log.addFlags(index(SampledSpan.FLAG + key))
                 .addFlags(index(variant)));
         if (entry.severity() >= Templates.WARNING && characters < CHARACTERS_MAX / 2) {
-            log.setException(index(example(Exceptions.innermost(entry.log().getAttributesList()))));
+            String exception = Exceptions.innermost(entry.log().getAttributesList());
+            log.setException(index(example(exception.isEmpty() ? StackTraces.exceptionOf(text) : exception)));
         }
         return log.setSpanId(
                         spanId.size() == Long.BYTES

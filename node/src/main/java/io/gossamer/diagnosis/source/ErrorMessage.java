@@ -5,6 +5,7 @@ import io.gossamer.telemetry.query.Templates;
 import io.gossamer.text.Escape;
 import io.gossamer.text.HostNames;
 import io.gossamer.text.Quotation;
+import io.gossamer.text.StackTraces;
 import io.gossamer.text.VisitorText;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
@@ -12,6 +13,7 @@ import io.gossamer.topology.Product;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -52,8 +54,6 @@ final class ErrorMessage {
                     + "|\\bHTTP error 4\\d\\d\\b|\\b4\\d\\d client error\\b");
 
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[\\d;]{0,20}m");
-    private static final Pattern EXCEPTION = Pattern.compile(
-            "(?:Caused by: |\\[[\\w-]{1,40}] )?([\\w.$:\\\\]{0,120}(?:Exception|Error|(?:::|[a-z]\\.)[A-Z]\\w+)(?:: | \\().*)");
     private static final Pattern PACKAGE =
             Pattern.compile("\\b(?:[a-z]\\w*+\\.){2,10}(?=[A-Z]\\w*(?:Exception|Error))|ERROR: +|FATAL: +");
 
@@ -150,11 +150,10 @@ final class ErrorMessage {
     /** Of a record with a stack trace, the last exception; otherwise the first line that says anything. */
     private static String decisiveLine(String record, UnaryOperator<String> withoutHeader) {
         List<String> lines = record.lines().filter(each -> !each.isBlank()).toList();
-        for (int i = lines.size() - 1; i > 0; i--) {
-            Matcher exception = EXCEPTION.matcher(lines.get(i));
-            if (exception.matches()) {
-                return withDetails(exception.group(1), lines.subList(i + 1, lines.size()));
-            }
+        OptionalInt exception = StackTraces.lastException(lines);
+        if (exception.isPresent()) {
+            int index = exception.getAsInt();
+            return withDetails(StackTraces.withoutPrefix(lines.get(index)), lines.subList(index + 1, lines.size()));
         }
         return lines.stream()
                 .limit(5)

@@ -16,6 +16,7 @@ import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.internal.LogText;
 import io.gossamer.telemetry.keep.CopiedTelemetry;
+import io.gossamer.text.StackTraces;
 import io.gossamer.text.VisitorText;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
@@ -96,7 +97,7 @@ public record LastMinutesSource(
         }
         lastError.ifPresent(log ->
                 facts.add(at(Entity.instance(node, log.service()), Observation.Kind.ERROR, log.timeNanos() / 1_000_000)
-                        .quoting(VisitorText.removeSentencesFrom(LogText.line(log.log())))));
+                        .quoting(VisitorText.removeSentencesFrom(StackTraces.summary(LogText.line(log.log()))))));
         changes.forEach(
                 change -> facts.add(at(Entity.host(node), Observation.Kind.CHANGED, Timestamps.toMillis(change.getAt()))
                         .quoting(change.getSummary())));

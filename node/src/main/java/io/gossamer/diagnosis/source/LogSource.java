@@ -8,6 +8,7 @@ import io.gossamer.storage.trace.FairCache;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
 import io.gossamer.telemetry.ingest.SkewedLogs;
+import io.gossamer.telemetry.query.LoggedExceptions;
 import io.gossamer.telemetry.query.Templates;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.Entity;
@@ -208,14 +209,23 @@ public final class LogSource implements Source {
         return body.contains(" exit signal ") || body.contains(" terminated by signal ");
     }
 
-    private void count(LogEntry entry, String owner, boolean followed, long nowMillis) {
+    /** The message, with the reason that a structured log keeps in a field. */
+    private static String textOf(LogEntry entry) {
+        List<KeyValue> attributes = entry.log().getAttributesList();
+        String body = Attributes.text(entry.log().getBody());
         String detail = Stream.of("exception.message", "error", "err", "error.message", "err.message", "exception.type")
-                .map(key -> Attributes.text(entry.log().getAttributesList(), key))
+                .map(key -> Attributes.text(attributes, key))
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .orElse("");
-        String body = Attributes.text(entry.log().getBody());
-        ErrorMessage message = new ErrorMessage(body.contains(detail) ? body : body + ": " + detail, withoutHeader);
+        if (detail.isEmpty()) {
+            return (body + "\n" + LoggedExceptions.stackTrace(attributes)).stripTrailing();
+        }
+        return body.contains(detail) ? body : body + ": " + detail;
+    }
+
+    private void count(LogEntry entry, String owner, boolean followed, long nowMillis) {
+        ErrorMessage message = new ErrorMessage(textOf(entry), withoutHeader);
         message.kind(severityOf(entry)).ifPresent(kind -> {
             Key key = new Key(
                     message.author(Entity.instance(node, owner)),

@@ -2,6 +2,8 @@ package io.gossamer.logs.logql;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gossamer.storage.trace.internal.LogRow;
+import io.gossamer.telemetry.query.LoggedExceptions;
 import io.gossamer.telemetry.query.Templates;
 import io.gossamer.text.Escape;
 import java.util.Locale;
@@ -30,6 +32,18 @@ public final class LogPatterns {
 
     private LogPatterns(String line) {
         this.line = line;
+    }
+
+    /** The pattern of a record's message, followed by that of its exception. One message may have many reasons. */
+    public static String of(LogRow row) {
+        String message = row.message();
+        String exception = LoggedExceptions.of(row, message);
+        String first = of(message);
+        return exception.isEmpty()
+                ? first
+                : first
+                        + (first.endsWith(":") ? " " : ": ")
+                        + new LogPatterns(Escape.truncate(exception, 2 * LENGTH_MAX)).read();
     }
 
     /** The message's first line, with an asterisk for each word that has a digit or names a day or month, and for the values of logfmt and JSON. */

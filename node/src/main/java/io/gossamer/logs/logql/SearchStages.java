@@ -62,7 +62,6 @@ final class SearchStages {
     }
 
     private static Stage pattern(String id) {
-        return line -> id.equals(LogPatterns.idOf(
-                line.row().severity(), LogPatterns.of(line.row().message())));
+        return line -> id.equals(LogPatterns.idOf(line.row().severity(), LogPatterns.of(line.row())));
     }
 }

@@ -230,7 +230,7 @@ final class LogSummary {
     private void addPattern(String service, LogRow row) {
         int severity = row.severity();
         long nanos = row.timeNanos();
-        String pattern = LogPatterns.of(row.message());
+        String pattern = LogPatterns.of(row);
         Key key = new Key(service, LogPatterns.idOf(severity, pattern));
         if (patterns.size() < PATTERNS_MAX || patterns.containsKey(key)) {
             Tally tally = patterns.computeIfAbsent(key, first -> new Tally());

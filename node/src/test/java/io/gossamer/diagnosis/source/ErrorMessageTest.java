@@ -56,6 +56,13 @@ class ErrorMessageTest {
             Bad type; see https://docs.test/a | ERROR | `` | Bad type; see https://docs.test/a
             Call failed: <Error of RPC that terminated with:~  status = StatusCode.INTERNAL~  details = "no space"~  debug = "x" \
             | ERROR | `` | Call failed: <Error of RPC that terminated with: StatusCode.INTERNAL no space
+            order failed~Traceback (most recent call last):~  File "a.py", line 1~urllib.error.HTTPError: HTTP Error 503: Service Unavailable \
+            | ERROR | `` | HTTPError: HTTP Error 503: Service Unavailable
+            order failed~Traceback (most recent call last):~  File "a.py", line 1~socket.timeout: timed out | TIMEOUT | `` | socket.timeout: timed out
+            order failed~Traceback (most recent call last):~  File "a.py", line 1~OutOfStock: no pens | ERROR | `` | OutOfStock: no pens
+            order failed~Traceback (most recent call last):~  File "a.py", line 1~TimeoutError | TIMEOUT | `` | TimeoutError
+            order failed~java.lang.NullPointerException~  at a.B.c(B.java:1) | ERROR | `` | NullPointerException
+            order failed~TypeError [ERR_INVALID_URL]: Invalid URL~    at new URL (node:url:1) | ERROR | `` | TypeError [ERR_INVALID_URL]: Invalid URL
             FATAL: database is down | ERROR | database | database is down
             Connection pool is full, discarding connection: a.test | WARNING | `` | Connection pool is full, discarding connection: a.test
             HTTPSConnectionPool(host='a.b', port=443): timed out | TIMEOUT | a.b:443 | HTTPSConnectionPool(host='a.b', port=443): timed out

@@ -2,6 +2,12 @@ package io.gossamer.logs.logql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.gossamer.storage.trace.internal.EntryRow;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +55,24 @@ class LogPatternsTest {
     void coloursAndStackTracesAreLeftOut() {
         assertThat(LogPatterns.of("\033[31mFailed\033[0m job 1\n at load(a.js)"))
                 .isEqualTo("Failed job *");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theExceptionOfATracebackIsPartOfThePattern(boolean inField) {
+        String traceback = """
+                Traceback (most recent call last):
+                  File "/srv/worker.py", line 9, in <module>
+                    urlopen(url)
+                urllib.error.HTTPError: HTTP Error 503: Service Unavailable""";
+        LogRecord.Builder log = LogRecord.newBuilder()
+                .setSeverityNumberValue(17)
+                .setBody(AnyValue.newBuilder().setStringValue("order 7 failed" + (inField ? "" : "\n" + traceback)));
+        if (inField) {
+            log.addAttributes(Attributes.of("exc_info", traceback));
+        }
+        assertThat(LogPatterns.of(new EntryRow(new LogEntry(Origin.of("worker"), log.build()))))
+                .isEqualTo("order * failed: urllib.error.HTTPError: HTTP Error *: Service Unavailable");
     }
 
     @Test
