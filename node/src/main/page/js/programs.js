@@ -7,7 +7,7 @@ import { bytes, percent } from "./words.js";
 
 /** @param {any} program */
 function cellsOf(program) {
-  const ports = [...new Set(program.listeners.map((/** @type {any} */ listener) => listener.port))].join(", ");
+  const ports = [...new Set(program.listeners.map((/** @type {any} */ listener) => listener.port || listener.address))].join(", ");
   const queued = program.listeners.reduce((/** @type {number} */ sum, /** @type {any} */ listener) => sum + listener.queued, 0);
   const level = program.problem || program.state === "down" ? "bad" : program.state === "established" ? "ok" : "unknown";
   return [html`<span title=${[program.command, program.unit, program.container, ...program.logs].filter(Boolean).join(" · ")}>${program.name}</span>`,

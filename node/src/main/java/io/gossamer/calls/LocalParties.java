@@ -47,6 +47,9 @@ final class LocalParties {
     /** By user and control group, the user's name, if several programs have had them. */
     private final Map<CallReport.Owner, String> users = new HashMap<>();
 
+    /** By user and control group, the name of their systemd service. */
+    private final Map<CallReport.Owner, String> units = new HashMap<>();
+
     /** When each owner in {@link #owners} was first reported. */
     private final Map<CallReport.Owner, Long> firstMillis = new HashMap<>();
 
@@ -110,6 +113,11 @@ final class LocalParties {
             applications.clear();
             users.clear();
         }
+        // Each run of a job has a new control group.
+        Set<CallReport.Owner> present =
+                owners.keySet().stream().map(LocalParties::creator).collect(Collectors.toSet());
+        units.keySet().retainAll(present);
+        found.units().forEach((owner, unit) -> units.put(creator(owner), unit));
         found.users().forEach((owner, user) -> users.put(creator(owner), user));
         found.applications().forEach((owner, program) -> applications.put(creator(owner), program));
         // Root and the top control group are shared by many programs.
@@ -124,7 +132,8 @@ final class LocalParties {
     }
 
     /**
-     * A program that lives only for moments is not found, but its user and control group may have had just one program so far. A web
+     * A program that lives only for moments is not found, but its user and control group may have had just one program so far, or
+     * be those of a unit. A web
      * server often shares its user with the application behind it, but only the application calls stores.
      */
     private String programOf(CallReport.Owner owner, int port) {
@@ -132,7 +141,8 @@ final class LocalParties {
         return Stream.of(
                         owners.getOrDefault(owner, ""),
                         byCreator.getOrDefault(creator(owner), ""),
-                        owner.getUid() == 0 ? "" : likely.getOrDefault(creator(owner), ""))
+                        owner.getUid() == 0 ? "" : likely.getOrDefault(creator(owner), ""),
+                        units.getOrDefault(creator(owner), ""))
                 .filter(program -> !program.isEmpty())
                 .findFirst()
                 .orElse("");

@@ -133,9 +133,10 @@ public final class ProgramMap {
                 for (ProgramCall call : caller.getCallsList()) {
                     InetAddress address = NetUtil.createInetAddressFromIpAddressString(call.getAddress());
                     // A container's loopback is its own.
-                    if (address != null
-                            && !(address.isLoopbackAddress()
-                                    && !caller.getContainer().isEmpty())) {
+                    if (call.getPort() == 0
+                            || (address != null
+                                    && !(address.isLoopbackAddress()
+                                            && !caller.getContainer().isEmpty()))) {
                         resolveAll(host.getNode(), call.getAddress(), call.getPort())
                                 .filter(callee -> !callee.equals(caller))
                                 .forEach(callee -> edges.add(new Edge(

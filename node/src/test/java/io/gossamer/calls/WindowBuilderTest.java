@@ -90,7 +90,7 @@ class WindowBuilderTest {
         local.questionsAbout(report)
                 .ifPresent(asked -> local.addCallers(
                         asked,
-                        new LocalCallers(byOwner, applications, users, Map.of("172.17.0.9", "mailer")),
+                        new LocalCallers(byOwner, applications, users, Map.of(), Map.of("172.17.0.9", "mailer")),
                         nowMillis));
         builder.build(report);
         MeshParties leader = new MeshParties(new ProgramMap(mesh));

@@ -113,7 +113,9 @@ public final class ProgramsCommand extends ReadVerb<ProgramsReply> {
                             program.getListenersCount() == 0
                                     ? "-"
                                     : program.getListenersList().stream()
-                                            .map(each -> String.valueOf(each.getPort()))
+                                            .map(each -> each.getPort() == 0
+                                                    ? each.getAddress()
+                                                    : String.valueOf(each.getPort()))
                                             .distinct()
                                             .collect(Collectors.joining(",")),
                             program.hasStarted() ? Units.age(Units.instant(program.getStarted()), page.now()) : "-",
@@ -183,7 +185,10 @@ public final class ProgramsCommand extends ReadVerb<ProgramsReply> {
                         Cell.of(map.resolve(caller.getNode(), call.getAddress(), call.getPort())
                                 .map(callee -> callee.getName() + " on " + callee.getNode())
                                 .orElse("-")),
-                        Cell.of(new Endpoint(call.getAddress(), call.getPort()).toString()),
+                        Cell.of(
+                                call.getPort() == 0
+                                        ? call.getAddress()
+                                        : new Endpoint(call.getAddress(), call.getPort()).toString()),
                         Cell.of(String.valueOf(call.getConnections())));
             }
         }

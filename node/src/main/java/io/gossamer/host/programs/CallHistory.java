@@ -1,7 +1,6 @@
 package io.gossamer.host.programs;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.proto.ProgramCall;
 import java.time.Duration;
 import java.util.Comparator;
@@ -15,14 +14,15 @@ final class CallHistory {
     private static final int CALLERS_MAX = 256;
     private static final int DESTINATIONS_MAX = 64;
 
-    private record Destination(HostAddress address, int port) {}
+    private record Destination(String address, int port) {}
 
     private record Seen(int connections, long atMillis) {}
 
     private final Map<String, Map<Destination, Seen>> byCaller = new HashMap<>();
     private long latestMillis;
 
-    void add(String caller, HostAddress address, int port, int connections, long nowMillis) {
+    /** @param address or the path of a Unix socket, with the port 0 */
+    void add(String caller, String address, int port, int connections, long nowMillis) {
         if (byCaller.size() < CALLERS_MAX || byCaller.containsKey(caller)) {
             Map<Destination, Seen> seen = byCaller.computeIfAbsent(caller, key -> new HashMap<>());
             Destination destination = new Destination(address, port);
@@ -50,7 +50,7 @@ final class CallHistory {
     List<ProgramCall> of(String caller) {
         return byCaller.getOrDefault(caller, Map.of()).entrySet().stream()
                 .map(entry -> ProgramCall.newBuilder()
-                        .setAddress(entry.getKey().address().toInetAddress().getHostAddress())
+                        .setAddress(entry.getKey().address())
                         .setPort(entry.getKey().port())
                         .setConnections(
                                 entry.getValue().atMillis() == latestMillis

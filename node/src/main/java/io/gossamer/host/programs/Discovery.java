@@ -130,6 +130,12 @@ final class Discovery {
         return found;
     }
 
+    /** A scan does so by itself only for a new TCP listener. */
+    void findNewProcesses() {
+        table.refresh(false);
+        group();
+    }
+
     private void group() {
         families = table.families();
         Map<ProcessEntry, Family> members = new HashMap<>();

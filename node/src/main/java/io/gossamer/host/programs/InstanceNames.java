@@ -36,6 +36,10 @@ final class InstanceNames {
     /** systemd names the unit of an accepted connection after its number and addresses. */
     private static final Pattern CONNECTION = Pattern.compile("@\\d+-(?:.*:.*|\\d+-\\d+)\\.service$");
 
+    static String withoutConnection(String unit) {
+        return unit.indexOf('@') < 0 ? unit : CONNECTION.matcher(unit).replaceFirst(".service");
+    }
+
     /** What stays the same across an instance's restarts. */
     record Instance(String program, String unit, int uid) {
         private static final int DYNAMIC_UID_MIN = 61_184;
@@ -48,7 +52,7 @@ final class InstanceNames {
             String unit = family.scope().unit();
             return new Instance(
                     program,
-                    unit.indexOf('@') < 0 ? unit : CONNECTION.matcher(unit).replaceFirst(".service"),
+                    withoutConnection(unit),
                     !unit.isEmpty() && uid >= DYNAMIC_UID_MIN && uid <= DYNAMIC_UID_MAX ? DYNAMIC_UID_MIN : uid);
         }
 

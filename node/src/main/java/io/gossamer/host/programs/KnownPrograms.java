@@ -33,9 +33,13 @@ public final class KnownPrograms {
         return WRAPPERS.contains(command) || command.endsWith(".sh");
     }
 
+    static String ofUnit(String service) {
+        return service.substring(0, service.length() - ".service".length());
+    }
+
     static String name(String command, Scope scope) {
         if (!scope.unit().isEmpty() && !scope.isSession() && Product.isRuntime(command)) {
-            return scope.unit().substring(0, scope.unit().length() - ".service".length());
+            return ofUnit(scope.unit());
         }
         return Product.ofCommand(command).map(Product::title).orElse(command.split(" -", 2)[0]);
     }

@@ -3,6 +3,7 @@ package io.gossamer.host.programs;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.core.os.ProcFiles;
+import io.gossamer.core.os.UnitFiles;
 import io.gossamer.core.os.sockets.DiagSockets;
 import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.core.os.sockets.ProcSockets;
@@ -19,6 +20,7 @@ import io.gossamer.proto.Change;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
+import io.gossamer.proto.ProgramCall;
 import io.gossamer.proto.ProgramListener;
 import io.gossamer.proto.ProgramsRequest;
 import io.gossamer.proto.SocketSample;
@@ -39,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,6 +89,13 @@ public final class ProgramWatcher implements AutoCloseable {
     private volatile List<FailedUnit> failedUnits = List.of();
     private final WorkerRenewals renewals = new WorkerRenewals();
     private final CallHistory calls = new CallHistory();
+    private final CallHistory unixCalls = new CallHistory();
+    private final UnixServers unixServers = new UnixServers();
+    private final UnitGroups unitGroups = new UnitGroups();
+    private final UnitFiles unitFiles;
+    /** The services that have a timer. */
+    private Set<String> timers = Set.of();
+
     private final long ownPid;
     private final SocketSampler sampler;
     private int scansSinceSample = Integer.MAX_VALUE / 2;
@@ -123,7 +133,8 @@ public final class ProgramWatcher implements AutoCloseable {
         this.changes = changes;
         proc = new ProcFiles(host.procfs());
         ownPid = ProcFiles.numberAfter(proc.text("self/stat"), "").orElse(0);
-        table = new ProcessTable(proc, new Cgroups(host.procfs(), host.sysfs()), host.cgroup());
+        Cgroups cgroups = new Cgroups(host.procfs(), host.sysfs());
+        table = new ProcessTable(proc, cgroups, host.cgroup());
         exits = new KernelExits(
                 table, clock, journal, pods, ownPid == ProcessHandle.current().pid());
         // Hosts that are control groups of one machine share its units.
@@ -132,6 +143,10 @@ public final class ProgramWatcher implements AutoCloseable {
                         && proc.text("1/comm").matches("(systemd\n)?")
                 ? Optional.of(new UnitTracker(node, new Systemd(), journal, new OldFailures(dataDirectory)))
                 : Optional.empty();
+        unitFiles = new UnitFiles(config.root());
+        if (units.isPresent()) {
+            unitGroups.watch(cgroups.unified("/"));
+        }
         users = new UserNames(config.root());
         instances = new InstanceNames(dataDirectory, users::of);
         discovery = new Discovery(proc, table, this::listSockets);
@@ -194,10 +209,21 @@ public final class ProgramWatcher implements AutoCloseable {
     }
 
     private String plainName(Family family) {
+        // The commands of a job come and go, and most are never seen.
+        if (isJob(family.scope().unit()) && Product.ofCommand(family.command()).isEmpty()) {
+            return Escape.line(KnownPrograms.ofUnit(family.scope().unit()));
+        }
         String known = KnownPrograms.name(family.command(), family.scope());
         String application = family.root().application;
         return Escape.line(
                 known.equals(family.command()) && !application.isEmpty() ? services.spelling(application) : known);
+    }
+
+    private boolean isJob(String unit) {
+        return !timers.isEmpty()
+                && !unit.isEmpty()
+                && (timers.contains(KnownPrograms.ofUnit(unit))
+                        || timers.contains(unit.substring(0, unit.indexOf('@') + 1)));
     }
 
     /** Containers and traced programs have names of their own. What a logged-in user runs counts only if it listens. */
@@ -260,6 +286,9 @@ public final class ProgramWatcher implements AutoCloseable {
         boolean first = scannedMillis == 0;
         scannedMillis = clock.wallMillis();
         ServerTracker.Scan scan = new ServerTracker.Scan(current, now, scannedMillis, full, isDuringOomKill(now));
+        if (full && units.isPresent()) {
+            timers = unitFiles.names("timer");
+        }
         nameInstances(listening, full);
         tracker.update(listening, discovery.families(), scan);
         if (first) {
@@ -310,16 +339,30 @@ public final class ProgramWatcher implements AutoCloseable {
                     }
                 });
             }
-            return Optional.of(sampler.sample(
+            SocketSample sample = sampler.sample(
                     tracker.servers(),
                     this::listSockets,
                     new ProcSockets(proc.path("net")).listUdp(),
                     unix,
-                    clock.wallMillis()));
+                    clock.wallMillis());
+            rememberUnixSockets(sample.getAtMillis());
+            return Optional.of(sample);
         } catch (IOException e) {
             LOG.debug("Failed to sample sockets; retrying at the next sample", e);
             return Optional.empty();
         }
+    }
+
+    private void rememberUnixSockets(long nowMillis) {
+        unixServers.update(sampler.unixSockets(), tracker.servers(), this::name, nowMillis);
+        for (UnixServers.Socket socket : sampler.unixSockets()) {
+            if (unixServers.has(name(socket.owner()))) {
+                socket.callers()
+                        .forEach(caller -> unixCalls.add(
+                                name(caller), Escape.line(socket.listener().path()), 0, 1, nowMillis));
+            }
+        }
+        unixCalls.expire(nowMillis);
     }
 
     /** A large process takes a few seconds to end after the kernel has counted its kill. */
@@ -344,7 +387,7 @@ public final class ProgramWatcher implements AutoCloseable {
                     .filter(family -> family.root().pid != ownPid)
                     .ifPresent(family -> calls.add(
                             callers.computeIfAbsent(family.root(), root -> key(family)),
-                            call.address(),
+                            call.address().toInetAddress().getHostAddress(),
                             call.port(),
                             connections,
                             scannedMillis)));
@@ -415,7 +458,9 @@ public final class ProgramWatcher implements AutoCloseable {
         tracker.servers().stream()
                 .filter(server -> server.listening == null && server.matches(pattern))
                 .forEach(server -> units.ifPresent(all -> all.forget(server.scope.unit())));
-        return tracker.forget(pattern) + units.map(all -> all.forget(pattern)).orElse(0);
+        return tracker.forget(pattern)
+                + unixServers.forget(pattern)
+                + units.map(all -> all.forget(pattern)).orElse(0);
     }
 
     /** The program that uses the most CPU, in cores. */
@@ -531,7 +576,13 @@ public final class ProgramWatcher implements AutoCloseable {
         for (Server server : tracker.servers()) {
             serving.add(server.process);
             listed.add(describe(server)
-                    .addAllCalls(request.getConnections() ? calls.of(server.id) : List.of())
+                    .addAllCalls(request.getConnections() ? callsOf(server.id, server.name) : List.of())
+                    .build());
+        }
+        for (UnixServers.Entry server : unixServers.all()) {
+            server.families.forEach(family -> serving.add(family.root()));
+            listed.add(describe(server)
+                    .addAllCalls(request.getConnections() ? callsOf(key(server.first()), server.name) : List.of())
                     .build());
         }
         for (Program unit : units.map(UnitTracker::list).orElse(List.of())) {
@@ -551,11 +602,17 @@ public final class ProgramWatcher implements AutoCloseable {
                     .collect(Collectors.groupingBy(this::key))
                     .entrySet()
                     .stream()
-                    .filter(group ->
-                            request.getAll() || !calls.of(group.getKey()).isEmpty())
+                    .filter(group -> request.getAll()
+                            || !callsOf(group.getKey(), name(group.getValue().get(0)))
+                                    .isEmpty())
                     .map(group -> describe(merged(group.getValue()))
                             .setState("running")
-                            .addAllCalls(request.getConnections() ? calls.of(group.getKey()) : List.of()))
+                            .addAllCalls(
+                                    request.getConnections()
+                                            ? callsOf(
+                                                    group.getKey(),
+                                                    name(group.getValue().get(0)))
+                                            : List.of()))
                     // Other hosts know a worker that listens on no port only by its address.
                     .map(program -> program.addAllAddresses(byAddress.keySet().stream()
                                     .filter(address -> program.getName().equals(byAddress.get(address)))
@@ -588,14 +645,24 @@ public final class ProgramWatcher implements AutoCloseable {
         return reply.build();
     }
 
+    private List<ProgramCall> callsOf(String key, String name) {
+        return Stream.concat(calls.of(key).stream(), unixCalls.of(name).stream())
+                .toList();
+    }
+
     /** The name, command, unit, container, state and main process of each server, then of other programs, except this daemon. Reads no file. */
     public List<Program> identities() {
         Set<ProcessEntry> serving = new HashSet<>();
         tracker.servers().forEach(server -> serving.add(server.process));
-        return Stream.concat(
+        unixServers.all().forEach(server -> server.families.forEach(family -> serving.add(family.root())));
+        return Stream.of(
                         tracker.servers().stream().map(server -> identify(server.name, server.command, server.scope)
                                 .setState(state(server))
                                 .setPid(server.process == null || server.process.gone ? 0 : server.process.pid)),
+                        unixServers.all().stream().flatMap(server -> server.families.stream()
+                                .map(family -> identify(server.name, family.command(), family.scope())
+                                        .setState(server.state())
+                                        .setPid(family.root().gone ? 0 : family.root().pid))),
                         discovery.families().stream()
                                 .filter(family ->
                                         !serving.contains(family.root()) && !KnownPrograms.isWrapper(family.command()))
@@ -603,13 +670,14 @@ public final class ProgramWatcher implements AutoCloseable {
                                 .map(family -> identify(name(family), family.command(), family.scope())
                                         .setState("running")
                                         .setPid(family.root().pid)))
+                .flatMap(each -> each)
                 .filter(program -> program.getPid() != ownPid)
                 .map(Program.Builder::build)
                 .toList();
     }
 
     public LocalCallers callers(Collection<CallReport.Owner> owners) {
-        return new CallerNames(discovery, pods, this::name, users).of(owners);
+        return new CallerNames(discovery, pods, this::name, users, unitGroups).of(owners);
     }
 
     public void markCalled(String program, int port) {
@@ -662,10 +730,7 @@ public final class ProgramWatcher implements AutoCloseable {
                         : describe(family))
                 .setName(server.name)
                 .setState(state(server))
-                .setWatch(
-                        server.matches(config.ignored())
-                                ? "ignored"
-                                : server.matches(config.expected()) ? "expected" : "")
+                .setWatch(watch(server::matches))
                 .setConnections(connections(server))
                 .setRestarts(server.restarts);
         if (server.problem != null) {
@@ -703,6 +768,24 @@ public final class ProgramWatcher implements AutoCloseable {
                 .forEach(port ->
                         program.addPublishedBuilder().setAddress(port.address()).setPort(port.port()));
         return program;
+    }
+
+    private Program.Builder describe(UnixServers.Entry server) {
+        Family first = server.first();
+        return (server.isUp()
+                        ? describe(merged(List.copyOf(server.families))).setConnections(server.connections)
+                        : identify(server.name, first.command(), first.scope()))
+                .setName(server.name)
+                .setState(server.state())
+                .setWatch(watch(server::matches))
+                .setRestarts(server.restarts)
+                .addAllListeners(server.listeners);
+    }
+
+    private String watch(Predicate<String> matches) {
+        return config.ignored().stream().anyMatch(matches)
+                ? "ignored"
+                : config.expected().stream().anyMatch(matches) ? "expected" : "";
     }
 
     static String text(HostAddress address) {
@@ -747,6 +830,7 @@ public final class ProgramWatcher implements AutoCloseable {
 
     @Override
     public void close() {
+        unitGroups.close();
         exits.close();
         diag.close();
     }

@@ -22,6 +22,8 @@ final class Server {
     static final class PortHistory {
         final long sinceNanos;
         int scansInUse;
+        /** Whether it has ever answered a measured call. */
+        boolean called;
 
         PortHistory(long sinceNanos) {
             this.sinceNanos = sinceNanos;
@@ -113,6 +115,12 @@ final class Server {
         } else if (ownNetwork && ports.size() == 1) {
             calledPorts.addAll(ports);
         }
+        portHistory.forEach((port, history) -> history.called |= calledPorts.contains(port));
+    }
+
+    boolean wasCalledAt(int port) {
+        PortHistory history = portHistory.get(port);
+        return history != null && history.called;
     }
 
     /** Whether it has an alert that is more than the warning of an unexplained exit. */

@@ -9,6 +9,7 @@ import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.Product;
 import io.netty.util.NetUtil;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,7 +19,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,7 +26,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -37,10 +36,6 @@ final class SocketSampler {
             | 1 << TcpSocket.CLOSE_WAIT
             | 1 << TcpSocket.FIN_WAIT1
             | 1 << TcpSocket.TIME_WAIT;
-
-    /** The sockets of the system's own buses and sessions, which serve no application. */
-    private static final Pattern SYSTEM_SOCKET =
-            Pattern.compile("(/var)?/run/(systemd|dbus|user|containerd|udev)/|/tmp/(\\.|ssh-|tmux-)");
 
     /** While nothing is wrong, sockets are sampled at every fifth scan. */
     private static final int SCANS_PER_SAMPLE = 5;
@@ -95,6 +90,9 @@ final class SocketSampler {
     /** A program stays in the samples for as long as it runs, so that one without connections does not seem to have ended. */
     private Set<ProcessEntry> sampled = Set.of();
 
+    private Set<Long> unixListeners = Set.of();
+    private List<UnixServers.Socket> unixSockets = List.of();
+
     private final ContainerWaits containerWaits = new ContainerWaits();
     private final PostgresLocks locks;
     private boolean explaining;
@@ -144,6 +142,14 @@ final class SocketSampler {
             List<UnixSocket> unix,
             long nowMillis)
             throws IOException {
+        Set<Long> listening = unix.stream()
+                .filter(UnixListeners::mayServe)
+                .map(UnixSocket::inode)
+                .collect(Collectors.toSet());
+        if (!unixListeners.containsAll(listening)) {
+            discovery.findNewProcesses();
+        }
+        unixListeners = listening;
         Pass pass = new Pass();
         sockets = unix.size() + udp.size();
         servers.forEach(pass::addServer);
@@ -159,16 +165,24 @@ final class SocketSampler {
         discovery.families().stream()
                 .filter(family -> (family.cpuCores() >= BUSY_CORES_MIN || sampled.contains(family.root()))
                         && family.root().pid != ownPid
+                        // The log helper ends whenever it is idle.
+                        && !family.scope().unit().equals("gossamer-logs.service")
                         && isAlive(family))
                 .forEach(pass::instance);
         discovery.networks().stream().skip(1).forEach(pass::addContainer);
         holders = pass.seen;
+        unixSockets = pass.unixSockets;
         certain = pass.searched;
         sampled = Set.copyOf(pass.byRoot.keySet());
         if (Math.max(holders.size(), unix.size()) >= SocketLimits.REMEMBERED_MAX) {
             limits.rememberedCut.incrementAndGet();
         }
         return pass.finish().setAtMillis(nowMillis).setCores(table.cores()).build();
+    }
+
+    /** The Unix listeners of the latest sample whose servers are known. */
+    List<UnixServers.Socket> unixSockets() {
+        return unixSockets;
     }
 
     /** The list of programs may be older than a sample. */
@@ -186,6 +200,7 @@ final class SocketSampler {
         final Map<Integer, SocketSample.Instance.Builder> byPort = new HashMap<>();
         final Map<Integer, Map<HostAddress, Integer>> clients = new HashMap<>();
         final Map<FlowKey, SocketSample.Flow.Builder> flows = new LinkedHashMap<>();
+        final List<UnixServers.Socket> unixSockets = new ArrayList<>();
         final Set<Integer> ownPorts = new HashSet<>();
         final Set<HostAddress> addresses = new LinkedHashSet<>();
         /** Many sockets share one list of possible holders. */
@@ -235,6 +250,7 @@ final class SocketSampler {
                         .forEach(address -> instance.addListenersBuilder()
                                 .setAddress(ProgramWatcher.text(address))
                                 .setPort(socket.localPort())
+                                .setCalled(server.wasCalledAt(socket.localPort()))
                                 .setQueued(socket.queued())
                                 .setBacklog(socket.backlog()));
             }
@@ -430,40 +446,34 @@ final class SocketSampler {
             Map<String, List<UnixSocket>> accepted = all.stream()
                     .filter(socket -> !socket.listening() && !socket.path().isEmpty())
                     .collect(Collectors.groupingBy(UnixSocket::path));
+            UnixListeners listeners = new UnixListeners(
+                    table, discovery, family -> describe.apply(family).getName());
             all.stream()
-                    .filter(socket -> socket.listening()
-                            && socket.path().startsWith("/")
-                            && !SYSTEM_SOCKET.matcher(socket.path()).lookingAt())
+                    .filter(UnixListeners::mayServe)
                     .limit(UNIX_LISTENERS_MAX)
-                    .forEach(listener -> ownerOf(listener)
+                    .forEach(listener -> ownerOf(listener, listeners)
+                            .filter(owner -> owner.family().root().pid != ownPid)
                             .ifPresent(owner -> addUnixServer(
                                     owner, listener, accepted.getOrDefault(listener.path(), List.of()), users)));
         }
 
-        /** The kernel gives no control group for a Unix socket, but its path usually names its server. */
-        Optional<Family> ownerOf(UnixSocket listener) {
-            List<String> words =
-                    List.of(listener.path().toLowerCase(Locale.ROOT).split("[^a-z]+"));
-            Predicate<Family> named =
-                    family -> Stream.of(family.command(), family.scope().unit(), family.root().application)
-                            .map(name -> name.toLowerCase(Locale.ROOT).split("[^a-z]", 2)[0])
-                            .anyMatch(stem -> stem.length() > 2 && words.contains(stem));
-            List<Family> likely = preferring(
-                    preferring(holdersOf(0, listener.uid(), listener.inode()), named),
-                    family -> role(family) != Product.Role.PROXY);
-            // With socket activation, the listener belongs to init, and its server runs as another user.
-            if (listener.uid() <= 0 && likely.stream().noneMatch(named)) {
-                likely = Stream.concat(discovery.families().stream().filter(named), likely.stream())
-                        .toList();
-            }
-            likely = preferring(
-                    preferring(likely, named), family -> family.members().size() > 1);
-            return likely.size() == 1 && likely.get(0).root().pid != ownPid
-                    ? Optional.of(likely.get(0))
-                    : Optional.empty();
+        /** A passing process may put the owner in doubt, which must not look as if the server had stopped. */
+        Optional<UnixListeners.Owner> ownerOf(UnixSocket listener, UnixListeners listeners) {
+            Optional<UnixListeners.Owner> found =
+                    listeners.ownerOf(listener, holdersOf(0, listener.uid(), listener.inode()));
+            return found.filter(UnixListeners.Owner::likely)
+                    .or(() -> SocketSampler.this.unixSockets.stream()
+                            .filter(earlier -> earlier.listener().inode() == listener.inode())
+                            .flatMap(earlier ->
+                                    discovery.familyOf(earlier.owner().root()).stream())
+                            .map(family -> new UnixListeners.Owner(family, true))
+                            .findFirst())
+                    .or(() -> found);
         }
 
-        void addUnixServer(Family owner, UnixSocket listener, List<UnixSocket> accepted, Map<Long, Integer> users) {
+        void addUnixServer(
+                UnixListeners.Owner found, UnixSocket listener, List<UnixSocket> accepted, Map<Long, Integer> users) {
+            Family owner = found.family();
             if (instance(owner).getListenersCount() == LISTENERS_MAX) {
                 return;
             }
@@ -475,16 +485,26 @@ final class SocketSampler {
                     .setOpen(accepted.size());
             // Closed connections leave no trace, so somebody on this host is taken to call it.
             flow(List.of(), listener.path(), 0).setWaiting(listener.queued());
+            List<Family> known = new ArrayList<>();
             for (UnixSocket connection : accepted) {
                 Integer uid = users.get(connection.peer());
                 if (uid != null) {
                     List<Family> possible = holdersOf(0, uid, connection.peer()).stream()
                             .filter(family -> family.root().pid != owner.root().pid)
                             .toList();
-                    addOpen(
-                            flow(likeliest(possible, role(owner) == Product.Role.STORE), listener.path(), 0),
-                            connection.peer());
+                    boolean toStore = role(owner) == Product.Role.STORE;
+                    addOpen(flow(likeliest(possible, toStore), listener.path(), 0), connection.peer());
+                    // Of the programs that share a user with an application server, the web server calls it.
+                    List<Family> callers = preferring(
+                            possible,
+                            family -> toStore
+                                    ? role(family) == Product.Role.APPLICATION
+                                    : CallerNames.isFrontEnd(family));
+                    known.addAll(callers.size() == 1 ? callers : List.of());
                 }
+            }
+            if (found.likely()) {
+                unixSockets.add(new UnixServers.Socket(owner, listener, accepted.size(), known));
             }
         }
 

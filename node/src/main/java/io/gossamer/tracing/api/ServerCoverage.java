@@ -121,6 +121,11 @@ final class ServerCoverage {
     /** Empty if its host would see any call to it, so that having none is a measurement too. */
     private static Optional<Gap> whyUnobserved(HostPrograms host, Program program) {
         List<ProgramListener> listeners = program.getListenersList();
+        if (!listeners.isEmpty() && listeners.stream().allMatch(listener -> listener.getPort() == 0)) {
+            return gap(
+                    "It listens only on a Unix socket, which makes no packets.",
+                    "Let it log its requests, send spans, or listen on a port of 127.0.0.1.");
+        }
         if (!host.getObservesCalls()) {
             return gap(
                     "The calls on its host are not measured.",

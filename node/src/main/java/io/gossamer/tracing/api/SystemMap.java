@@ -43,6 +43,7 @@ final class SystemMap {
     private final Set<Ends> traced = new HashSet<>();
     private final Map<Ends, List<Pair>> pairs = new LinkedHashMap<>();
     private final Map<Ends, ServiceDependency.Builder> sockets = new LinkedHashMap<>();
+    private final Set<String> unixServers = new HashSet<>();
     private final ProgramMap programs;
     private final Optional<MeasuredCalls> calls;
 
@@ -146,6 +147,14 @@ final class SystemMap {
 
     /** Adds the connections that were open since then, as far as no measured edge stands for them. */
     void addSockets(long sinceMillis) {
+        // No packet shows these, and their short connections may escape every sample.
+        programs.hosts().stream()
+                .flatMap(host -> host.getProgramsList().stream())
+                .filter(program -> program.hasStarted()
+                        && program.getListenersCount() > 0
+                        && program.getListeners(0).getPort() == 0
+                        && !program.getWatch().equals("ignored"))
+                .forEach(program -> unixServers.add(nodes.add(nodes.of(program)).getName()));
         for (ProgramMap.Edge edge : programs.edges()) {
             End caller = nodes.of(edge.caller());
             End callee = nodes.of(edge.callee());
@@ -210,7 +219,9 @@ final class SystemMap {
         nodes.all().stream()
                 .filter(node -> ends.contains(node.getName())
                         || (service.isEmpty()
-                                ? !node.getState().isEmpty() || node.getSitesCount() > 0
+                                ? !node.getState().isEmpty()
+                                        || node.getSitesCount() > 0
+                                        || unixServers.contains(node.getName())
                                 : centre.contains(node.getName())))
                 .forEach(reply::addNodes);
         return reply.build();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.inventory.Pods;
 import io.gossamer.proto.CallReport;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,24 @@ class CallerNamesTest {
         host.process(601, "importer", 0, GROUP);
         host.pass(20);
         assertThat(host.callerNames(PODS).of(List.of()).byAddress()).isEqualTo(Map.of("10.0.0.6", "importer"));
+    }
+
+    @Test
+    void aScriptThatHasEndedIsKnownByItsUnit(@TempDir Path directory) throws Exception {
+        FakeHost host = new FakeHost(directory);
+        Path slice = Files.createDirectories(directory.resolve("groups/system.slice"));
+        try (UnitGroups groups = host.unitGroups) {
+            groups.watch(directory.resolve("groups"));
+            Path group = Files.createDirectories(slice.resolve("system-report.slice/report@daily.service"));
+            long id = (Long) Files.getAttribute(group, "unix:ino");
+            for (int tries = 0; tries < 1_000 && groups.unitOf(id).isEmpty(); tries++) {
+                Thread.sleep(10);
+            }
+            Files.delete(group);
+
+            CallReport.Owner owner = CallReport.Owner.newBuilder().setCgroup(id).build();
+            assertThat(host.callerNames(PODS).of(List.of(owner)).units()).containsEntry(owner, "report@daily");
+        }
     }
 
     @Test

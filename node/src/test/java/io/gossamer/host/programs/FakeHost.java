@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 /** A directory in the formats of /proc, scanned in virtual time. */
 final class FakeHost implements Exit.Source {
     final List<ServerTracker.Transition> transitions = new ArrayList<>();
+    final UnitGroups unitGroups = new UnitGroups();
     ServerTracker tracker;
     HostWatchConfig config =
             new HostWatchConfig(true, Duration.ofMinutes(5), List.of(), List.of(), List.of(), Path.of("/"));
@@ -86,7 +87,7 @@ final class FakeHost implements Exit.Source {
     }
 
     CallerNames callerNames(Pods pods) {
-        return new CallerNames(discovery, pods, Family::command, new UserNames(root));
+        return new CallerNames(discovery, pods, Family::command, new UserNames(root), unitGroups);
     }
 
     /** Lets the daemon read a process's descriptors, which are sockets with consecutive inodes. */
