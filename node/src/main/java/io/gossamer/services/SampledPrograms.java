@@ -12,6 +12,7 @@ final class SampledPrograms {
     /** A program that ends sooner is a command that a timer runs. */
     private static final long ESTABLISHED_MILLIS = 120_000;
 
+    private static final int RANDOM_PORT_MIN = 32_768;
     private static final int PROGRAMS_MAX = 1_000;
 
     private SocketSample latest = SocketSample.getDefaultInstance();
@@ -63,9 +64,16 @@ final class SampledPrograms {
     boolean hasChangedSince(SocketSample earlier, String program) {
         return find(earlier, program)
                 .flatMap(before -> find(program)
-                        .filter(now -> now.getStartedMillis() > earlier.getAtMillis()
-                                || now.getListenersCount() < before.getListenersCount()))
+                        .filter(now ->
+                                now.getStartedMillis() > earlier.getAtMillis() || serving(now) < serving(before)))
                 .isPresent();
+    }
+
+    /** Programs open and close random ports that nobody calls. */
+    private static long serving(SocketSample.Instance instance) {
+        return instance.getListenersList().stream()
+                .filter(listener -> listener.getPort() < RANDOM_PORT_MIN || listener.getCalled())
+                .count();
     }
 
     private Optional<SocketSample.Instance> find(String program) {

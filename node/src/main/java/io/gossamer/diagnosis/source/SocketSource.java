@@ -75,8 +75,17 @@ public final class SocketSource implements Source {
     /** When each last held, the longest ago first. */
     private final Map<Relation, Long> relations = new LinkedHashMap<>(16, 0.75f, true);
 
-    /** For each listener on a random port, when its program started, or else when it was first seen. One without an owner must be seen in use. */
-    private final Map<Relation, Long> randomPortsMillis = new HashMap<>();
+    /** A listener on a random port. One without an owner counts from its first use. */
+    private record RandomPort(long sinceMillis, boolean called) {
+        RandomPort merge(RandomPort later) {
+            return new RandomPort(Math.min(sinceMillis, later.sinceMillis), called || later.called);
+        }
+    }
+
+    private final Map<Relation, RandomPort> randomPorts = new HashMap<>();
+
+    /** What had started before this may have replaced nothing, and the time before it is unknown. */
+    private long firstSampleMillis = Long.MAX_VALUE;
 
     public SocketSource(String node) {
         this.node = node;
@@ -88,6 +97,7 @@ public final class SocketSource implements Source {
         recent.removeIf(each -> now - each.getAtMillis() > RECENT_MILLIS || each.getAtMillis() > now);
         history.removeIf(each -> now - each.getAtMillis() > Inquiry.HISTORY_MILLIS || each.getAtMillis() > now);
         recent.add(sample);
+        firstSampleMillis = Math.min(firstSampleMillis, now);
         restarts.add(sample);
         resends.add(sample);
         forgetFormerNames(sample);
@@ -100,7 +110,7 @@ public final class SocketSource implements Source {
                         now));
         for (SocketSample.Instance instance : sample.getInstancesList()) {
             Entity entity = Entity.instance(node, instance.getName());
-            relations.put(new Relation(entity, Edge.Kind.RUNS_ON, Entity.host(node)), now);
+            boolean known = relations.put(new Relation(entity, Edge.Kind.RUNS_ON, Entity.host(node)), now) != null;
             if (!instance.getService().isEmpty()) {
                 relations.put(new Relation(entity, Edge.Kind.INSTANCE_OF, Entity.service(instance.getService())), now);
             }
@@ -108,13 +118,11 @@ public final class SocketSource implements Source {
                 Relation listens = new Relation(entity, Edge.Kind.LISTENS_ON, endpoint(listener));
                 relations.put(listens, now);
                 if (listener.getPort() >= RANDOM_PORT_MIN) {
-                    long usedMillis = !instance.getName().startsWith("port ") || hasKnownClient(listener, sample)
-                            ? now
-                            : Long.MAX_VALUE;
-                    randomPortsMillis.merge(
-                            listens,
-                            instance.getStartedMillis() > 0 ? instance.getStartedMillis() : usedMillis,
-                            Math::min);
+                    boolean called = listener.getCalled() || hasKnownClient(instance, listener, sample);
+                    long sinceMillis = !known && instance.getStartedMillis() > 0
+                            ? instance.getStartedMillis()
+                            : called || !instance.getName().startsWith("port ") ? now : Long.MAX_VALUE;
+                    randomPorts.merge(listens, new RandomPort(sinceMillis, called), RandomPort::merge);
                 }
             }
         }
@@ -127,15 +135,17 @@ public final class SocketSource implements Source {
         relations
                 .values()
                 .removeIf(millis -> relations.size() > EDGES_MAX || now - millis > EDGE_MILLIS || millis > now);
-        randomPortsMillis.keySet().retainAll(relations.keySet());
+        randomPorts.keySet().retainAll(relations.keySet());
     }
 
-    /** A process that this daemon cannot look into, such as root's writer of a class archive, may only talk to itself. */
-    private static boolean hasKnownClient(SocketSample.Listener listener, SocketSample sample) {
+    /** A process may only talk to itself, as root's writer of a class archive does. */
+    private static boolean hasKnownClient(
+            SocketSample.Instance server, SocketSample.Listener listener, SocketSample sample) {
         return (!listener.getMainClient().isEmpty() && !HostDirectory.isLocal(listener.getMainClient()))
                 || sample.getFlowsList().stream()
                         .anyMatch(flow -> flow.getPort() == listener.getPort()
                                 && flow.getCallersCount() > 0
+                                && !flow.getCallersList().contains(server.getName())
                                 && !flow.getCallersList().contains(LocalCallers.DAEMON));
     }
 
@@ -227,6 +237,8 @@ public final class SocketSource implements Source {
     private void observeListeners(SocketSample latest, Facts facts) {
         Set<Entity> open = new HashSet<>();
         Set<String> listening = new HashSet<>();
+        Set<String> running = new HashSet<>();
+        latest.getInstancesList().forEach(instance -> running.add(instance.getName()));
         latest.getInstancesList()
                 .forEach(instance -> instance.getListenersList().forEach(listener -> {
                     open.add(endpoint(listener));
@@ -238,7 +250,8 @@ public final class SocketSource implements Source {
         relations.forEach((relation, millis) -> {
             if (relation.kind() == Edge.Kind.LISTENS_ON
                     && !open.contains(relation.to())
-                    && !wasBrief(relation, millis)) {
+                    && isMissed(
+                            relation, millis, running.contains(relation.from().name()))) {
                 if (listening.contains(relation.from().name())) {
                     facts.add(Observation.of(relation.from(), Observation.Kind.CLOSED, millis, latest.getAtMillis())
                             .measuring(1 + restarts.of(relation.from().name()), 0)
@@ -258,10 +271,10 @@ public final class SocketSource implements Source {
                         .measuring(1 + restarts.of(instance.name()), 0)));
     }
 
-    /** A job or a test that listens on a random port for a moment is no server. */
-    private boolean wasBrief(Relation listens, long lastMillis) {
-        Long since = randomPortsMillis.get(listens);
-        return since != null && lastMillis - since < ESTABLISHED_MILLIS;
+    /** Programs open and close random ports for their own purposes. One matters if it has lasted, and was called or ended with its program. */
+    private boolean isMissed(Relation listens, long lastMillis, boolean running) {
+        RandomPort port = randomPorts.get(listens);
+        return port == null || (lastMillis - port.sinceMillis() >= ESTABLISHED_MILLIS && (port.called() || !running));
     }
 
     /** A container or a Service that is made again may get another address for the same port. */
@@ -333,7 +346,8 @@ public final class SocketSource implements Source {
                     .reduce(inquiry.onsetMillis(), Math::max);
             facts.add(Observation.of(entity, Observation.Kind.FROZEN, ranMillis, inquiry.nowMillis()));
         }
-        if (inquiry.nowMillis() - instance.getStartedMillis() < Inquiry.HISTORY_MILLIS) {
+        if (instance.getStartedMillis() > firstSampleMillis
+                && inquiry.nowMillis() - instance.getStartedMillis() < Inquiry.HISTORY_MILLIS) {
             boolean ranBefore = history.stream()
                     .filter(sample -> sample.getAtMillis() < instance.getStartedMillis())
                     .flatMap(sample -> sample.getInstancesList().stream())

@@ -123,6 +123,52 @@ class SocketSourceTest {
                 .hasSize(stops);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', false, 10000, 0",
+        "RabbitMQ, false, 10000, 0",
+        "shop, false, 10000, 1",
+        "'', true, 10000, 1",
+        "shop, true, 580000, 0"
+    })
+    void aRandomPortIsMissedOnlyIfItLastedAndOthersCalledIt(
+            String caller, boolean measured, long openedMillis, int closes) {
+        SocketSample.Builder open = servers(openedMillis, "RabbitMQ@::").toBuilder();
+        open.getInstancesBuilder(0)
+                .addListenersBuilder()
+                .setAddress("::")
+                .setPort(41_873)
+                .setCalled(measured);
+        if (!caller.isEmpty()) {
+            open.addFlowsBuilder().setAddress("127.0.0.1").setPort(41_873).addCallers(caller);
+        }
+        Topology topology = after(
+                servers(5_000, "RabbitMQ@::"),
+                open.build(),
+                open.setAtMillis(590_000).build(),
+                servers(605_000, "RabbitMQ@::"));
+        assertThat(topology.observations().filter(seen -> seen.is(Observation.Kind.CLOSED, Observation.Kind.STOPPED)))
+                .hasSize(closes);
+    }
+
+    @Test
+    void aWorkerThatClosesItsOnlyRandomPortHasNotStopped() {
+        SocketSample.Builder worker = servers(10_000, "worker@::").toBuilder();
+        worker.getInstancesBuilder(0).getListenersBuilder(0).setPort(41_873);
+        SocketSample first = worker.build();
+        SocketSample last = worker.setAtMillis(590_000).build();
+        worker.setAtMillis(605_000).getInstancesBuilder(0).clearListeners();
+        assertThat(stopped(after(first, last, worker.build()))).isEmpty();
+    }
+
+    @Test
+    void whatRanBeforeTheFirstSampleHasNotRestarted() {
+        SocketSample.Builder first = servers(590_000, "Redis@127.0.0.1").toBuilder();
+        first.getInstancesBuilder(0).setStartedMillis(570_000);
+        assertThat(after(first.build(), first.setAtMillis(607_000).build()).observations())
+                .noneMatch(seen -> seen.is(Observation.Kind.STARTED));
+    }
+
     @Test
     void aRenamedProgramStopsUnderItsLatestName() {
         assertThat(stopped(after(servers(10_000, "java@::"), servers(20_000, "orders@::"), servers(605_000))))
