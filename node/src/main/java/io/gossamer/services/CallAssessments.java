@@ -13,11 +13,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Joins the calls in the nodes' reports, and assesses each callee and caller by its worst pair. One instance serves one evaluation. */
 final class CallAssessments {
     private final Map<List<String>, CallPair> pairs = new LinkedHashMap<>();
     private final Map<NodeId, String> nodeNames = new HashMap<>();
+    private final Backlogs backlogs;
+
+    /** @param backlogs lasts from one evaluation to the next */
+    CallAssessments(Backlogs backlogs) {
+        this.backlogs = backlogs;
+    }
 
     void add(NodeId node, ServiceHealthReport report, long ageMillis) {
         nodeNames.put(node, report.getNodeName());
@@ -84,6 +91,10 @@ final class CallAssessments {
                 found.merge(id, StoppedCalls.assess(pair, all, before, unixMillis), CallSymptoms::worse);
             }
         }
+        Predicate<String> explained = name -> Stream.of(ServiceRule.values())
+                .anyMatch(rule -> found.get(id(rule, name)) instanceof Assessment.Troubled);
+        backlogs.assess(all, explained, unixMillis)
+                .forEach((name, backlog) -> found.merge(id(ServiceRule.LATENCY, name), backlog, CallSymptoms::worse));
         return found;
     }
 

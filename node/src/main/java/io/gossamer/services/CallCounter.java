@@ -165,6 +165,7 @@ final class CallCounter {
                 .setPolls(habit.polls())
                 .setRunningMillis((int) Math.min(Integer.MAX_VALUE, habit.runningMillis()));
         habit.queueWrites().ifPresent(calls::setQueueWrites);
+        habit.messages().ifPresent(calls::setMessages);
         boolean described = nowMillis - pair.failedMillis < DESCRIBED_MILLIS || pair.counter.isNoteworthy(nowMillis);
         pair.failed.filter(any -> described).map(JudgedCalls::failures).ifPresent(failures -> failures.commonest()
                 .ifPresent(commonest -> calls.setFailure(FailureText.of(commonest, key.caller(), habit.protocol()))

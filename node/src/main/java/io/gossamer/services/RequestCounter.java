@@ -233,6 +233,12 @@ public final class RequestCounter {
         awaitingRecovery = keys;
         judge.awaitRecovery(
                 name -> !keys.isEmpty() && keys.contains(ServiceId.of(name).key()));
+        Set<String> slow = view.open().values().stream()
+                .filter(alert -> alert.getRule().equals(ServiceRule.LATENCY.ruleName))
+                .map(AlertRecord::getKey)
+                .collect(Collectors.toSet());
+        judge.useSlow(
+                name -> !slow.isEmpty() && slow.contains(ServiceId.of(name).key()));
     }
 
     /** See {@link CallJudge#useCrashes}. */

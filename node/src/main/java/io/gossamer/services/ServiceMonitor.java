@@ -54,6 +54,7 @@ public final class ServiceMonitor {
     private volatile Map<String, Assessment> assessments = Map.of();
 
     private Map<ServiceId, List<NodeRequests>> counted = Map.of();
+    private final Backlogs backlogs = new Backlogs();
     private List<CallPair> called = List.of();
     private volatile List<Symptom> symptoms = List.of();
     private volatile Set<String> countedKeys = Set.of();
@@ -174,7 +175,7 @@ public final class ServiceMonitor {
                                 : counts.assess(rule, subject, unixMillis));
             }
         });
-        CallAssessments calls = new CallAssessments();
+        CallAssessments calls = new CallAssessments(backlogs);
         new TreeMap<>(received)
                 .forEach((node, each) -> calls.add(node, each.report(), (now - each.atNanos()) / 1_000_000));
         calls.assess(byService.values(), settings, this::wasTroubled, id -> absences.holds(id, now), unixMillis)

@@ -3,6 +3,7 @@ package io.gossamer.services;
 import io.gossamer.proto.AlertDetails;
 import io.gossamer.proto.ServiceHealthReport.Calls;
 import io.gossamer.proto.ServiceHealthReport.Silence;
+import io.gossamer.services.calls.Brokers;
 import io.gossamer.services.calls.CallJudge;
 import io.gossamer.services.calls.CallLimits;
 import io.gossamer.topology.ServiceId;
@@ -156,8 +157,9 @@ final class StoppedCalls {
         return all.stream()
                 .filter(queue -> queue.caller().equals(pair.caller())
                         && !queue.equals(pair)
-                        && queue.any(
-                                calls -> calls.getPolls() && calls.getProtocol().isEmpty() && !calls.getToOutside())
+                        && queue.any(calls -> calls.getPolls()
+                                && (calls.getProtocol().isEmpty() || Brokers.speak(calls.getProtocol()))
+                                && !calls.getToOutside())
                         && queue.usualPerSecond() >= CallLimits.STEADY_PER_SECOND
                         && queue.lostShare() >= (before ? 1 - STEADY_SHARE : STARVED_SHARE)
                         && othersGoOn(queue, stopped, all, before))
@@ -188,11 +190,22 @@ final class StoppedCalls {
                                 .mapToDouble(CallPair::recentQueueWrites)
                                 .sum())
                 .anyMatch(rate -> rate >= missing / OTHERS_FACTOR_MAX && rate <= missing * OTHERS_FACTOR_MAX);
-        return others.stream().noneMatch(other -> hasTakenOver(other, stopped, missing))
+        return !keepsUp(pair, others)
+                && others.stream().noneMatch(other -> hasTakenOver(other, stopped, missing))
                 && (before
                         || (stopped.getStoppedMillis() < COMPARABLE_MILLIS
                                 && comparable
                                 && producers.stream().noneMatch(other -> hasFallen(other, missing))));
+    }
+
+    /** A consumer that has worked off a backlog gets fewer messages than before, but most of those that arrive. */
+    private static boolean keepsUp(CallPair consumer, List<CallPair> others) {
+        double out = consumer.sum(calls -> calls.getMessages().getOut().getRecentPerSecond());
+        double in = others.stream()
+                .mapToDouble(
+                        other -> other.sum(calls -> calls.getMessages().getIn().getRecentPerSecond()))
+                .sum();
+        return in >= CallLimits.STEADY_PER_SECOND && out >= in / 2;
     }
 
     /** The rate of a busy client that is no consumer varies by more than a consumer's calls. */

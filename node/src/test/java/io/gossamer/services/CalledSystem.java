@@ -86,6 +86,20 @@ final class CalledSystem implements Clock {
             return this;
         }
 
+        /** As in a protocol whose messages have no reply. */
+        Pair publishes(double rate) {
+            int count = draw(rate);
+            totals.addMessages(count, 0, 0);
+            return protocol("amqp").oneWay(count).open(1, 0);
+        }
+
+        Pair consumes(double rate) {
+            int count = draw(rate);
+            totals.addMessages(0, count, 0);
+            totals.addSuccesses("DELIVER", count);
+            return protocol("amqp").open(1, 1);
+        }
+
         Pair receives(int bytes) {
             totals.numbers().setReceivedBytes(bytes);
             return this;

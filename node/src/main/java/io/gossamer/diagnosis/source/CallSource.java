@@ -65,6 +65,10 @@ public final class CallSource implements Source {
     private Set<Entity> measured = Set.of();
 
     private List<Observation> transactions = List.of();
+
+    /** By name. The analysis of a backlog begins at them. */
+    private Map<String, Entity> consumers = Map.of();
+
     private long latestMillis;
 
     public CallSource(String node) {
@@ -75,6 +79,7 @@ public final class CallSource implements Source {
         Set<Entity> timed = new HashSet<>();
         Set<Entity> untimed = new HashSet<>();
         List<Observation> open = new ArrayList<>();
+        Map<String, Entity> consuming = new LinkedHashMap<>();
         for (JudgedCalls calls : window) {
             for (CallWindow.Pair row : calls.rows()) {
                 Call call = new Call(caller(row.getCaller()), endpoint(row.getCallee()));
@@ -99,6 +104,12 @@ public final class CallSource implements Source {
                         Entity.instance(
                                 row.getCallee().getNode(), row.getCallee().getProgram()));
             }
+            if (calls.habit()
+                    .messages()
+                    .filter(each -> each.getOut().getUsualPerSecond() > 0)
+                    .isPresent()) {
+                consuming.put(CallJudge.nameOf(calls.caller()), caller(calls.caller()));
+            }
             addFailures(calls, nowMillis);
             addDelays(calls, nowMillis);
             calls.stop().ifPresent(stop -> addStop(calls, stop, nowMillis));
@@ -106,6 +117,7 @@ public final class CallSource implements Source {
         timed.removeAll(untimed);
         measured = timed;
         transactions = open;
+        consumers = consuming;
         latestMillis = nowMillis;
         callsMillis
                 .values()
@@ -186,6 +198,9 @@ public final class CallSource implements Source {
                 || gaveUp
                 || delays.slower() < SLOWER_SHARE_MIN * delays.timed()
                 || areErrors(calls)) {
+            calls.waited()
+                    .filter(any -> !gaveUp && !areErrors(calls))
+                    .ifPresent(waited -> addWaited(calls, waited, nowMillis));
             return;
         }
         String caller = CallJudge.nameOf(calls.caller());
@@ -206,6 +221,22 @@ public final class CallSource implements Source {
                 delays.unacknowledged() ? "" : text,
                 delays.slower(),
                 nowMillis);
+    }
+
+    /** Too few of the calls are slow to describe it by those. */
+    private void addWaited(JudgedCalls calls, JudgedCalls.Waited waited, long nowMillis) {
+        extend(
+                calls,
+                endpoint(calls.callee()),
+                Kind.WAITS,
+                "keeps " + CallJudge.nameOf(calls.caller()) + " waiting " + describe(waited),
+                (int) Math.ceil(waited.perSecond()),
+                nowMillis);
+    }
+
+    private static String describe(JudgedCalls.Waited waited) {
+        return "for " + Phrases.time(1e3 * waited.perSecond()) + " in each second, usually "
+                + Phrases.time(1e3 * waited.usualPerSecond());
     }
 
     /** An error may take longer than a success, as when a password is checked. Unless it keeps its caller waiting, its time explains nothing. */
@@ -285,6 +316,8 @@ public final class CallSource implements Source {
         if (inquiry.nowMillis() - latestMillis < STALE_MILLIS) {
             facts.add(Observation.of(Entity.host(node), Kind.MEASURED, 0, inquiry.nowMillis()));
         }
+        consumers.forEach(
+                (name, consumer) -> facts.add(Entity.service(name), Edge.Kind.MEASURED_AT, consumer, latestMillis));
         transactions.stream()
                 .filter(seen -> inquiry.nowMillis() - seen.lastMillis() < STALE_MILLIS)
                 .forEach(facts::add);

@@ -46,6 +46,7 @@ public final class CallJudge {
     private Set<String> frozen = Set.of();
     private Supplier<Map<String, Long>> crashes = Map::of;
     private Predicate<String> awaitsRecovery = name -> false;
+    private Predicate<String> isSlow = name -> false;
     private long uncounted;
 
     /** Both give a threshold from a callee's name and the usual 95th percentile of a pair. */
@@ -81,6 +82,11 @@ public final class CallJudge {
     /** @param names the callers and callees whose trouble must not become usual */
     public synchronized void awaitRecovery(Predicate<String> names) {
         awaitsRecovery = names;
+    }
+
+    /** @param names the callers and callees that may have a backlog, whose rates of messages must not become usual */
+    public synchronized void useSlow(Predicate<String> names) {
+        isSlow = names;
     }
 
     /** How often a pair had no room. */
@@ -144,7 +150,13 @@ public final class CallJudge {
             }
         }
         forgetHandedBack(window, rows.keySet());
-        pairs.forEach((key, pair) -> pair.add(rows.getOrDefault(key, List.of()), window));
+        pairs.replaceAll((key, pair) -> pair.isCountedAnew(rows.getOrDefault(key, List.of()))
+                ? new PairBaseline(pair.caller, pair.callee())
+                : pair);
+        pairs.forEach((key, pair) -> {
+            pair.add(rows.getOrDefault(key, List.of()), window);
+            pair.addMessages(window, !isSlow.test(key.caller()) && !isSlow.test(key.callee()));
+        });
         endRetries();
         Map<PairBaseline, JudgedCalls> judged = new LinkedHashMap<>();
         pairs.forEach((key, pair) -> judged.put(

@@ -3,6 +3,7 @@ package io.gossamer.services.calls;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;
+import io.gossamer.proto.ServiceHealthReport.Messages;
 import io.gossamer.proto.ServiceHealthReport.Rates;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,7 @@ import java.util.Optional;
  * @param callee of the replicas and ports that share its name, the one with the most trouble
  * @param rows the window's pairs that it adds up
  * @param watchedShare of the window
+ * @param waited present if the caller waits far longer than usual
  */
 public record JudgedCalls(
         CallParty caller,
@@ -23,7 +25,8 @@ public record JudgedCalls(
         int succeeded,
         Failures failures,
         Delays delays,
-        Optional<Stop> stop) {
+        Optional<Stop> stop,
+        Optional<Waited> waited) {
 
     /**
      * What the pair is like when it is well.
@@ -40,7 +43,11 @@ public record JudgedCalls(
             double recentPerSecond,
             boolean polls,
             long runningMillis,
-            Optional<Rates> queueWrites) {}
+            Optional<Rates> queueWrites,
+            Optional<Messages> messages) {}
+
+    /** The seconds for which the caller waits in each second. */
+    public record Waited(double perSecond, double usualPerSecond) {}
 
     /**
      * @param commonest also present for the failures of a new pair that has taken the place of one that stopped
@@ -117,15 +124,16 @@ public record JudgedCalls(
 
     JudgedCalls withSuccesses(int more) {
         Delays timed = new Delays(delays.timed() + more, 0, 0, 0, 0, false, 0, delays.usualMillis(), false);
-        return new JudgedCalls(caller, callee, rows, watchedShare, habit, succeeded + more, failures, timed, stop);
+        return new JudgedCalls(
+                caller, callee, rows, watchedShare, habit, succeeded + more, failures, timed, stop, waited);
     }
 
     JudgedCalls with(Failures other) {
-        return new JudgedCalls(caller, callee, rows, watchedShare, habit, succeeded, other, delays, stop);
+        return new JudgedCalls(caller, callee, rows, watchedShare, habit, succeeded, other, delays, stop, waited);
     }
 
     JudgedCalls with(Stop other) {
         return new JudgedCalls(
-                caller, callee, rows, watchedShare, habit, succeeded, failures, delays, Optional.of(other));
+                caller, callee, rows, watchedShare, habit, succeeded, failures, delays, Optional.of(other), waited);
     }
 }

@@ -46,6 +46,8 @@ final class PairBaseline {
     private final Successes queueWrites = new Successes();
     private final Allowance closes = new Allowance();
     private final Allowance oneWay = new Allowance();
+    private final MessageRates messages = new MessageRates();
+    private final UsualWaiting waiting = new UsualWaiting();
     private final Pushes pushes = new Pushes();
     private final Deque<Window> unlearned = new ArrayDeque<>();
     private UsualDelays delays = new UsualDelays();
@@ -53,6 +55,10 @@ final class PairBaseline {
     private CallParty callee;
     private List<String> callerNodes;
     private String protocol = "";
+
+    /** Whether its past was counted by a release that could not read the protocols of brokers, MongoDB and Memcached. */
+    private boolean hasUnreadPast;
+
     private double polling;
     private double open;
     private double learnedMillis;
@@ -100,6 +106,8 @@ final class PairBaseline {
         learn(stored.getUsual(), millis);
         delays.setWindows((double) millis / windowMillis);
         protocol = stored.getUsual().getProtocol();
+        hasUnreadPast = protocol.isEmpty() && !stored.getUsual().hasWaitedMicros();
+        messages.restore(stored.getUsual(), millis);
         polling = stored.getPolling();
         workedMillis = stored.getWorkedMillis();
         runningMillis = workedMillis + ageMillis;
@@ -148,6 +156,8 @@ final class PairBaseline {
                 .setOneWay((int) Math.round(oneWay.usualPerSecond() * seconds));
         failures.store(usual, seconds);
         delays.store(usual);
+        waiting.store(usual, seconds);
+        messages.store(usual, seconds);
         CallBaselines.Pair.Builder stored = CallBaselines.Pair.newBuilder();
         if (stoppedMillis() > 0) {
             stopSigns.store(stored);
@@ -192,6 +202,21 @@ final class PairBaseline {
 
     private boolean isOpaque() {
         return protocol.isEmpty() || protocol.equals(TLS);
+    }
+
+    /** Whether these rows count other things as calls than its past did, so that the two cannot be compared. */
+    boolean isCountedAnew(List<CallWindow.Pair> own) {
+        return hasUnreadPast
+                && own.stream()
+                        .map(row -> row.getCounts().getProtocol())
+                        .anyMatch(name -> Brokers.speak(name) || name.equals("mongodb") || name.equals("memcached"));
+    }
+
+    /** Call it after {@link #add}. */
+    void addMessages(CallWindow window, boolean learns) {
+        if (!window.getIncomplete()) {
+            messages.add(counts, window.getDurationMillis(), learns);
+        }
     }
 
     boolean polls() {
@@ -362,14 +387,22 @@ final class PairBaseline {
                                 + (asks ? 0 : 1e3 * counts.getOneWay() / window.getDurationMillis()),
                         polls(),
                         runningMillis,
-                        queueWrites()),
+                        queueWrites(),
+                        messages.describe()),
                 counts.getSucceeded() + (asks ? 0 : counts.getOneWay()),
                 failed,
                 delayed,
                 hasStopped() && successes.isConfirmed()
-                        ? Optional.of(new JudgedCalls.Stop(
-                                successes.stopMillis(), "", !isOpaque() && counts.getPolling() > 0, Optional.empty()))
-                        : Optional.empty());
+                        ? Optional.of(new JudgedCalls.Stop(successes.stopMillis(), "", awaitsWork(), Optional.empty()))
+                        : Optional.empty(),
+                waiting.judge(counts, window.getDurationMillis())
+                        .filter(any ->
+                                established && asks && !isConsumer() && !runs.hasJustBegun() && !awaitsNoAnswer()));
+    }
+
+    /** A broker's consumer stays subscribed even if it takes no more messages. */
+    private boolean awaitsWork() {
+        return !isOpaque() && !Brokers.speak(protocol) && counts.getPolling() > 0;
     }
 
     private int abandoned() {
@@ -456,6 +489,7 @@ final class PairBaseline {
     private boolean isConsumer() {
         return caller.getKind() != CallParty.Kind.OUTSIDE
                 && (((polls() || pushes.areUsual()) && isOpaque() && callee.getKind() != CallParty.Kind.OUTSIDE)
+                        || (polls() && Brokers.speak(protocol) && !delays.hasTimedCalls())
                         || failures.stuck.pollsPerSecond() > POLLS_SHARE_MIN * successes.usualPerSecond());
     }
 
@@ -592,5 +626,6 @@ final class PairBaseline {
         closes.learn(Latencies.count(past.getLives()), millis);
         failures.learn(past, millis);
         delays.learn(past, millis);
+        waiting.learn(past, millis);
     }
 }

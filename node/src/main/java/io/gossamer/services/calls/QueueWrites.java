@@ -15,11 +15,14 @@ final class QueueWrites {
     private QueueWrites() {}
 
     static boolean areKnownIn(String protocol) {
-        return protocol.equals("redis");
+        return protocol.equals("redis") || Brokers.speak(protocol);
     }
 
     /** A call whose command is not known counts. */
     static long count(CallCounts counts) {
+        if (Brokers.speak(counts.getProtocol())) {
+            return counts.getMessagesIn();
+        }
         long others = counts.getOperationsMap().entrySet().stream()
                 .filter(each -> !REDIS_COMMANDS.contains(each.getKey()))
                 .mapToLong(Map.Entry::getValue)

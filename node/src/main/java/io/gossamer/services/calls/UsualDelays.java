@@ -51,6 +51,10 @@ final class UsualDelays {
         usual.setLatency(latency.toProto()).setLives(lives.toProto()).setWaits(waits.toProto());
     }
 
+    boolean hasTimedCalls() {
+        return latency.count() >= 1;
+    }
+
     /** Call it after {@link #learn} has been given what {@link #store} gave. */
     void setWindows(double count) {
         windows = count;

@@ -40,11 +40,12 @@ class CallSourceTest {
                 ROW.getCallee(),
                 List.of(ROW),
                 1,
-                new JudgedCalls.Habit(true, "", 4, 4, true, 100_000, Optional.empty()),
+                new JudgedCalls.Habit(true, "", 4, 4, true, 100_000, Optional.empty(), Optional.empty()),
                 8,
                 new JudgedCalls.Failures(0, Optional.empty(), "", 0),
                 new JudgedCalls.Delays(8, 0, slower, 0, 0, false, 5_000, 1, false),
-                stop));
+                stop,
+                Optional.empty()));
     }
 
     private Facts after(JudgedCalls window) {
@@ -72,13 +73,14 @@ class CallSourceTest {
                 1,
                 new JudgedCalls.Failures(0, Optional.empty(), "", 0),
                 delays,
+                Optional.empty(),
                 Optional.empty()));
     }
 
     @Test
     void theLifeOfAConnectionIsNotCalledTheTimeToAnswer() {
         Facts facts = afterWindowsOf(
-                new JudgedCalls.Habit(true, "", 4, 4, false, 100_000, Optional.empty()),
+                new JudgedCalls.Habit(true, "", 4, 4, false, 100_000, Optional.empty(), Optional.empty()),
                 new JudgedCalls.Delays(4, 4, 4, 0, 0, false, 1_900, 5, true));
 
         assertThat(facts.observations())
@@ -101,10 +103,11 @@ class CallSourceTest {
                 ROW.getCallee(),
                 List.of(ROW.toBuilder().setCounts(counts).build()),
                 1,
-                new JudgedCalls.Habit(true, "http", 4, 0, false, 100_000, Optional.empty()),
+                new JudgedCalls.Habit(true, "http", 4, 0, false, 100_000, Optional.empty(), Optional.empty()),
                 0,
                 new JudgedCalls.Failures(4, Optional.of(counts.getFailures(0)), "", 0),
                 new JudgedCalls.Delays(4, 4, 4, 0, 0, false, 3_200, 5, false),
+                Optional.empty(),
                 Optional.empty()));
 
         assertThat(facts.observations())
@@ -152,10 +155,11 @@ class CallSourceTest {
                         .setCounts(CallCounts.newBuilder().addFailures(errors))
                         .build()),
                 1,
-                new JudgedCalls.Habit(true, "http", 2, 0, false, 100_000, Optional.empty()),
+                new JudgedCalls.Habit(true, "http", 2, 0, false, 100_000, Optional.empty(), Optional.empty()),
                 0,
                 new JudgedCalls.Failures(4, Optional.of(errors), "", 0),
                 new JudgedCalls.Delays(4, 0, 4, 0, 0, false, callMillis, 1, false),
+                Optional.empty(),
                 Optional.empty()));
     }
 }
