@@ -67,6 +67,25 @@ class CallsOutputTest {
     }
 
     @Test
+    void showsTheTimeWaitedAndTheMessagesOfBrokers() {
+        CallsReply reply = CallsReply.newBuilder()
+                .addPairs(pair("worker", "NATS")
+                        .setMessagesIn(0)
+                        .setMessagesOut(40)
+                        .setAccuracy("exact"))
+                .addPairs(pair("shop", "NATS")
+                        .setWaitedPerSecond(0.42)
+                        .setMessagesIn(900)
+                        .setMessagesEstimated(5))
+                .build();
+
+        assertThat(run("Calls", reply, "calls").out())
+                .containsPattern("P50 +P95 +WAITED +WAITING")
+                .containsPattern("shop .* 420 ms +3")
+                .containsPattern("MESSAGES IN +MESSAGES OUT\\s+NATS +shop +~900 +0\\s+NATS +worker +0 +40");
+    }
+
+    @Test
     void textFromTheNetworkStaysText() {
         CallsReply reply = CallsReply.newBuilder()
                 .addPairs(pair("shop", "=cmd()\033[2J")

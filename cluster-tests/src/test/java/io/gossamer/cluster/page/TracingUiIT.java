@@ -275,8 +275,10 @@ final class TracingUiIT {
     @Test
     @Order(4)
     void theMapJoinsSpansAndPacketsAndStaysReadable() throws Exception {
+        CallReport.Row.Builder payments = toOutside("pay.example", 30, 10).toBuilder();
+        payments.getCountsBuilder().setWaitedMicros(840_000).setMessagesIn(30).setMessagesOut(6);
         report(List.of(
-                toOutside("pay.example", 30, 10),
+                payments.build(),
                 calls(8, 0).setClient("203.0.113.9").setServer("192.0.2.1").build()));
         awaitOnMap("pay.example");
         assertThat(browser.attribute("#service-map .edge[aria-label^='outside clients']", "aria-label"))
@@ -288,6 +290,8 @@ final class TracingUiIT {
         browser.awaitText("#edge-errors", "Error 503 for POST /charge");
         browser.await("#edge .uplot canvas");
         assertThat(browser.text("#edge")).contains("40 at 20/s", "25%", MARKUP);
+        assertThat(browser.text("#edge"))
+                .contains("420 ms per second", "15/s in, 3/s out", "Time waited per second", "Messages per second");
         check("map");
         assertThat(gossamer("services", "--dependencies"))
                 .containsPattern("n1 +pay.example \\(external\\) +40 +25 %.* 20.0 +packets");

@@ -20,7 +20,14 @@ public final class Recognisers {
             Postgres::detect,
             MySql::detect,
             Redis::detect,
-            Smtp::detect);
+            Smtp::detect,
+            Amqp::detect,
+            MongoDb::detect,
+            Nats::detect,
+            Memcached::detect,
+            MemcachedBinary::detect,
+            Kafka::detect,
+            Mqtt::detect);
 
     private Recognisers() {}
 

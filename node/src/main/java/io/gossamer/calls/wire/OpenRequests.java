@@ -45,6 +45,9 @@ final class OpenRequests implements Requests {
 
     private long missedUntilMicros = Long.MIN_VALUE;
 
+    /** When the server last sent an error, or something that may have been one. */
+    private long failedMicros = Long.MIN_VALUE;
+
     /** Since when the client's packets have had to be sent again, as far as the windows have shown. */
     private long resendingMicros = Long.MAX_VALUE;
 
@@ -157,6 +160,7 @@ final class OpenRequests implements Requests {
 
     @Override
     public void fail(long id, CallFailures.Kind kind, String code, String name) {
+        failedMicros = conversation.nowMicros();
         Request request = find(id);
         if (request == null) {
             conversation.row().addFailures(kind, code, name, "", 1);
@@ -196,7 +200,7 @@ final class OpenRequests implements Requests {
     @Override
     public void addUnknown(int calls) {
         if (calls > 0) {
-            addFailures(CallFailures.Kind.KIND_UNKNOWN, "", "", "", calls);
+            conversation.row().addUnknown(calls);
         }
     }
 
@@ -213,6 +217,7 @@ final class OpenRequests implements Requests {
 
     @Override
     public void missReplies() {
+        failedMicros = conversation.nowMicros();
         if (last != null && !last.doubted) {
             for (Request request = first; request != null; request = request.next) {
                 request.doubted = true;
@@ -278,6 +283,7 @@ final class OpenRequests implements Requests {
             long overdueMin = byServer ? 0 : step ? WireLimits.SHORT_LIFE : WireLimits.GOODBYE;
             boolean unanswered = !request.doubted
                     && !(crossed && next == null)
+                    && !(step && failedMicros > now - WireLimits.SHORT_LIFE) // the error has said why
                     && request.role != Role.LAPSING_CALL
                     && now - overdueMin >= request.dueMicros;
             if (unanswered) {

@@ -105,8 +105,8 @@ final class Tools {
             new Tool(
                     "calls",
                     CallsCommand::new,
-                    "Shows the calls between programs as their packets show them: rate, failures, latency, calls that wait now"
-                            + " and the commonest error. Use it for databases, brokers and outside servers, and for programs"
+                    "Shows the calls between programs as their packets show them: rate, failures, latency, time waited, calls that wait now,"
+                            + " a broker's messages and the commonest error. Use it for databases, brokers and outside servers, and for programs"
                             + " that send no spans.",
                     List.of(
                             parameter("program", "Only calls from or to this program."),

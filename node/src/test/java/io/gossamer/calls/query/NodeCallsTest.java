@@ -230,6 +230,52 @@ class NodeCallsTest {
         assertThat(restarted.getCoverage().getWarningsList()).contains(CallCoverage.COARSE);
     }
 
+    private static CallWindow.Pair.Builder publishing() {
+        CallWindow.Pair.Builder pair = pair("shop@a", "broker@b", 20, 1);
+        pair.getCountsBuilder()
+                .setWaitedMicros(500_000)
+                .setMessagesIn(20)
+                .setMessagesOut(6)
+                .setMessagesEstimated(2);
+        return pair;
+    }
+
+    @Test
+    void theTimeWaitedAndTheMessagesOutlastARestart() throws IOException {
+        for (int i = 0; i < 30; i++) {
+            a.add(next(clock, publishing()).build());
+            record();
+        }
+        CallPairStats remembered = list(MINUTES).getPairs(0);
+        clock.advance(Duration.ofMinutes(1).toNanos());
+        a = new NodeCalls("a", clock, store);
+
+        assertThat(List.of(remembered, list(MINUTES).getPairs(0)))
+                .extracting(
+                        CallPairStats::getWaitedPerSecond,
+                        CallPairStats::getMessagesIn,
+                        CallPairStats::getMessagesOut,
+                        CallPairStats::getMessagesEstimated)
+                .containsOnly(tuple(0.25, 600L, 180L, 60L));
+    }
+
+    @Test
+    void theTimeWaitedIsUnknownWhereAnEarlierReleaseHasCounted() throws IOException {
+        for (int i = 0; i < 120; i++) {
+            if (i == 60) {
+                a = new NodeCalls("a", clock, store);
+            }
+            a.add(next(clock, i < 60 ? pair("shop@a", "broker@b", 20, 1) : publishing())
+                    .build());
+            record();
+        }
+        assertThat(list(MINUTES).getPairs(0).hasWaitedPerSecond()).isFalse();
+        assertThat(list(Duration.ofMinutes(1)).getPairs(0).getWaitedPerSecond()).isEqualTo(0.25);
+
+        b.add(next(clock, pair("shop@b", "broker@b", 20, 1)).build());
+        assertThat(list(Duration.ofMinutes(1)).getPairs(0).hasWaitedPerSecond()).isFalse();
+    }
+
     @Test
     void aDamagedWindowBreaksNeitherScrapesNorQueries() throws IOException {
         CallWindow.Pair.Builder pair = pair("a\"\n\\@a", "x".repeat(5_000), -1, 1);

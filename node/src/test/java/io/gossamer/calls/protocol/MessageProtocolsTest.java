@@ -1,0 +1,173 @@
+package io.gossamer.calls.protocol;
+
+import static io.gossamer.calls.wire.Network.failures;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
+
+import io.gossamer.calls.wire.Flow;
+import io.gossamer.calls.wire.Network;
+import io.gossamer.proto.CallCounts;
+import io.gossamer.topology.Latencies;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The transcripts are of RabbitMQ 3.10, Mosquitto 2.0, NATS 2.9, Memcached 1.6, MongoDB 8.3 and Kafka 4.1, with the clients of {@code BrokerAgreementIT}. */
+class MessageProtocolsTest {
+    private static final String MQTT_PUBLISH = "\62\6\0\1t\0\7x";
+
+    private final Network network = new Network();
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            amqp-publish     | 6  | 1    | {DECLARE=2, GET=2, PUBLISH=6} | [2 ERROR basic.nack PUBLISH: message not accepted, 1 REJECTED 312 PUBLISH: NO_ROUTE, 1 REJECTED 404 PUBLISH: NOT_FOUND, 1 REJECTED 406 DECLARE: PRECONDITION_FAILED]
+            amqp-consume     | 0  | 5    | {CONSUME=1, DELIVER=5}        | []
+            amqp-login       | 0  | 0    | {}                            | [1 REJECTED 403: ACCESS_REFUSED]
+            mqtt-publish     | 6  | 0    | {PUBLISH=4}                   | [1 REJECTED 135 PUBLISH: Not authorized]
+            mqtt-consume     | 0  | 6    | {DELIVER=6, SUBSCRIBE=1}      | []
+            mqtt-login       | 0  | 0    | {}                            | [1 REJECTED 5: Not authorized]
+            nats-request     | 10 | 2    | {API=2, DELIVER=2, REQUEST=5} | [1 ERROR 10077 REQUEST: stream store failed, 1 ERROR 503 REQUEST: No Responders, 1 REJECTED 10059 API: stream not found]
+            nats-consume     | 0  | 6    | {DELIVER=6}                   | []
+            nats-login       | 0  | 0    | {}                            | [1 REJECTED ERR: Authorization Violation]
+            memcached-text   | 0  | 0    | {ADD=1, DELETE=1, GET=4, INCR=1, SET=3} | [1 REJECTED CLIENT_ERROR INCR: cannot increment or decrement non-numeric value]
+            memcached-binary | 0  | 0    | {ADD=1, DELETE=1, GET=4, INCR=1, SET=3} | [1 REJECTED 6 INCR: Non-numeric server-side value for incr or decr]
+            memcached-meta   | 0  | 0    | {MD=1, MG=2, MS=1}            | []
+            mongodb-commands | 0  | 0    | {AGGREGATE=1, CREATE=1, FIND=2, FINDANDMODIFY=1, GETMORE=1, INSERT=2, LISTCOLLECTIONS=1, UPDATE=1} | [1 ERROR 50 FIND: MaxTimeMSExpired, 1 REJECTED 11000 INSERT: DuplicateKey, 1 REJECTED 2 FIND: BadValue, 1 REJECTED 59: CommandNotFound]
+            mongodb-tail     | 0  | 0    | {FIND=1, GETMORE=3}           | []
+            kafka-produce    | 47 | 0    | {PRODUCE=4}                   | [1 REJECTED 10 PRODUCE: MESSAGE_TOO_LARGE]
+            kafka-group      | 0  | 0    | {OFFSET_COMMIT=1}             | []
+            """)
+    void countsWhatTheClientSaw(String name, int in, int out, String operations, String failures) {
+        network.flow().open().play(Flow.transcript(name));
+        CallCounts counts = network.counts();
+
+        assertThat(List.of(
+                        counts.getProtocol(),
+                        counts.getMessagesIn(),
+                        counts.getMessagesOut(),
+                        counts.getUnknown(),
+                        new TreeMap<>(counts.getOperationsMap()).toString(),
+                        failures(counts).toString()))
+                .isEqualTo(List.of(name.replaceFirst("-.*", ""), in, out, 0, operations, failures));
+        assertThat(counts.hasWaits()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "amqp-consume, 12",
+        "amqp-publish, 14",
+        "mqtt-publish, 2",
+        "nats-consume, 6",
+        "mongodb-commands, 2",
+        "kafka-produce, 4"
+    })
+    void recognisesAConnectionThatWasOpenBefore(String name, int missed) {
+        List<String> transcript = Flow.transcript(name);
+        network.flow().play(transcript.subList(missed, transcript.size()));
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getProtocol()).isEqualTo(name.replaceFirst("-.*", ""));
+        assertThat(counts.getSucceeded()).isPositive();
+    }
+
+    @Test
+    void theRecordsOfALargeFetchAreEstimated() {
+        network.flow().open().play(Flow.transcript("kafka-fetch"));
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getMessagesOut()).isCloseTo(5_000, withinPercentage(2));
+        assertThat(counts.getMessagesEstimated()).isPositive();
+        assertThat(counts.getOperationsMap()).containsEntry("FETCH", 1);
+    }
+
+    @Test
+    void aCursorThatAwaitsDataHasNoLatency() {
+        network.flow().open().play(Flow.transcript("mongodb-tail"));
+
+        CallCounts counts = network.counts();
+        assertThat(Latencies.count(counts.getLatency())).as("that of FIND").isOne();
+        assertThat(counts.getWaitedMicros()).isLessThan(100_000);
+    }
+
+    /** Of version 4, which may take half a second. */
+    private static String fetch(int id) {
+        return "\0\0\0\23\0\1\0\4\0\0\0" + (char) id + "\0\1c\377\377\377\377\0\0\1\364";
+    }
+
+    @Test
+    void aFetchWaitsOnlyBeyondTheTimeThatItAllows() {
+        Flow flow = network.flow().open();
+        for (int id = 1; id <= 8; id++) {
+            flow.ask(fetch(id)).after(502).reply("\0\0\0\14\0\0\0" + (char) id + "\0".repeat(8));
+        }
+        CallCounts idle = network.counts();
+        assertThat(List.of(idle.getSucceeded(), idle.getPolling(), idle.getWaitedMicros() / 1_000))
+                .isEqualTo(List.of(0, 1, 0L));
+
+        flow.ask(fetch(9)).after(10_000);
+        assertThat(network.counts().getWaitingList())
+                .singleElement()
+                .satisfies(waiting -> assertThat(waiting.getMillis()).isBetween(10_000, 11_000));
+    }
+
+    @Test
+    void aPublicationWaitsUntilItsAcknowledgementWhateverElseArrives() {
+        Flow flow = network.flow().open().ask(MQTT_PUBLISH).reply("\60\4\0\1tx");
+        assertThat(network.counts().getWaiting(0).getOperation()).isEqualTo("PUBLISH");
+
+        flow.serverCloses();
+        assertThat(failures(network.counts())).containsExactly("1 DROPPED PUBLISH");
+    }
+
+    @Test
+    void anAcknowledgementThatMayBeUncapturedIsUnknown() {
+        network.flow().open().ask(MQTT_PUBLISH).reply("\60\353\7\0\1t" + "x".repeat(1_000) + "\100\2\0\7");
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getOperationsMap()).containsOnlyKeys("DELIVER");
+        assertThat(counts.getUnknown()).isOne();
+        assertThat(counts.hasWaits()).isFalse();
+    }
+
+    @Test
+    void messagesBeyondTheCapturedBytesAreEstimated() {
+        network.flow().open().ask(("PUB jobs 80\r\n" + "x".repeat(80) + "\r\n").repeat(300));
+
+        CallCounts counts = network.counts();
+        assertThat(List.of(counts.getMessagesIn(), counts.getMessagesEstimated(), counts.getSucceeded()))
+                .containsExactly(300, 293, 0);
+    }
+
+    @Test
+    void aRequestOfNatsWithoutAnAnswerEndsAsUnknown() {
+        network.flow().open().ask("PUB jobs _INBOX.a 0\r\n\r\n").after(10_000);
+
+        CallCounts counts = network.counts();
+        assertThat(List.of(counts.getUnknown(), counts.getSucceeded())).containsExactly(1, 0);
+        assertThat(counts.hasWaits()).isFalse();
+    }
+
+    @Test
+    void aBlockedPublisherWaitsUntilItIsUnblocked() {
+        Flow flow = network.flow().reply("\1\0\0\0\0\0\22\0\12\0\74\15low on memory\316");
+        CallCounts blocked = network.counts();
+        assertThat(failures(blocked)).containsExactly("1 ERROR blocked: low on memory");
+        assertThat(blocked.getWaiting(0).getOperation()).isEqualTo("PUBLISH");
+
+        flow.reply("\1\0\0\0\0\0\4\0\12\0\75\316");
+        assertThat(network.counts().hasWaits()).isFalse();
+    }
+
+    @Test
+    void anotherProtocolWithTheSameCommandGoesBackToTurns() {
+        Flow flow = network.flow().open();
+        for (int i = 0; i < 8; i++) {
+            flow.ask("get key\r\n").reply("$-1\r\n");
+        }
+        flow.ask("*1\r\n$4\r\nPING\r\n").reply("+PONG\r\n");
+
+        assertThat(network.counts().getProtocol()).isEqualTo("redis");
+    }
+}
