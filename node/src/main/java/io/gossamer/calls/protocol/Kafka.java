@@ -207,7 +207,8 @@ final class Kafka extends MessageRecogniser {
             requests.endUnread(id);
         } else if (status == 0) {
             requests.succeed(id, "");
-        } else if (((status == REBALANCE_IN_PROGRESS || status == COORDINATOR_LOAD_IN_PROGRESS) && api != KafkaApi.OFFSET_COMMIT)
+        } else if (((status == REBALANCE_IN_PROGRESS || status == COORDINATOR_LOAD_IN_PROGRESS)
+                        && api != KafkaApi.OFFSET_COMMIT)
                 || status == MEMBER_ID_REQUIRED
                 || status == FETCH_SESSION_ID_NOT_FOUND
                 || status == INVALID_FETCH_SESSION_EPOCH) {

@@ -52,6 +52,7 @@ final class OpenRequests implements Requests {
     private long resendingMicros = Long.MAX_VALUE;
 
     private boolean unsure;
+    private boolean afterGap;
 
     OpenRequests(Conversation conversation, ConnectionTable table) {
         this.conversation = conversation;
@@ -63,6 +64,8 @@ final class OpenRequests implements Requests {
         if (role == Role.POLL) {
             subscribe();
         }
+        failedMicros = afterGap ? conversation.nowMicros() : failedMicros;
+        afterGap = false;
         Request request = spare;
         if (request != null) {
             spare = request.next;
@@ -261,6 +264,7 @@ final class OpenRequests implements Requests {
 
     /** Bytes were missed, or the connection is over. */
     void clear() {
+        afterGap = true;
         while (first != null) {
             lose(first);
         }
