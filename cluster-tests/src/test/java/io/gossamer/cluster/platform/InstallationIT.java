@@ -109,6 +109,8 @@ class InstallationIT {
         host.removeJava();
         awaitRecordFrom(PACKAGED);
         assertThat(host.sh(PACKET_SOCKETS)).as("an upgrade reads no packets").isEmpty();
+        assertThat(host.sh("test ! -e /run/gossamer-logs.socket; gossamer init --add-log-helper"))
+                .contains("Started gossamer-logs.socket");
         addAndRemoveCalls();
 
         Uninstall.stopAndClean(host, false);

@@ -19,9 +19,10 @@ public final class LogPolicy {
             "auth|audit|secure|sudo|sssd|kern|user|mail|daemon|cron|boot|bootstrap|syslog|messages|journal|private|installer|anaconda|cloud-init|cloud-init-output|apt|dpkg|dnf|yum|pods|containers|gossamer";
 
     /** Those, and the logs of services that deal in logins, packages, firewalls or other hosts' logs. */
-    private static final Pattern SYSTEM = Pattern.compile("(?i)(?:" + SYSTEM_NAMES
-            + "|auditd|sshd?|krb5\\w*|kadmind?|(?:free)?radius|ipa\\w*|rsyslog|remote|systemd|unattended|ufw|firewalld?|ulog\\w*)"
-            + "(?:[./_-].*)?|.*/(?:auth|audit|secure|sudo)[._-][^/]*");
+    private static final Pattern SYSTEM = Pattern.compile("(?i)(?:" + SYSTEM_NAMES + ")(?:[./].*|[_-](?:\\d|log).*)?"
+            + "|(?:auditd|sshd?|krb5\\w*|kadmind?|(?:free)?radius|ipa(?:server|client|upgrade)?|rsyslog|remote|systemd"
+            + "|unattended|ufw|firewalld?|ulog\\w*)(?:[./_-].*)?"
+            + "|.*/(?:auth|audit|secure|sudo)[._-]log[^/]*");
 
     /** The group is the name before rotation. */
     private static final Pattern LOG = Pattern.compile(
@@ -45,7 +46,7 @@ public final class LogPolicy {
         services = units.stream()
                 .map(unit -> unit.toLowerCase(Locale.ROOT))
                 .flatMap(unit -> Stream.of(unit.split("@", 2)[0], unit.split("[@-]", 2)[0]))
-                .filter(name -> name.length() > 2)
+                .filter(name -> name.length() > 2 && !isOfSystem(name))
                 .collect(Collectors.toSet());
     }
 

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class LogPolicyTest {
     private final LogPolicy policy = new LogPolicy(Set.of(
             "uwsgi",
+            "auth-service",
             "celery-worker",
             "shop@",
             "mariadb",
@@ -28,6 +29,7 @@ class LogPolicyTest {
         "uwsgi/app/shop.log-20270105.zst, 0, root",
         "celery/w1.log, 1000, deploy",
         "shop.log, 0, root",
+        "auth-service/app.log, 0, root",
         "supervisor/shop-stderr---supervisor-x1.log, 0, root",
         "rabbitmq/rabbit@db-1.log, 104, rabbitmq",
         "php8.2-fpm.log, 0, root",
@@ -50,6 +52,8 @@ class LogPolicyTest {
         "sshd.log, 0, root",
         "cron.log, 0, root",
         "user.log, 0, root",
+        "user-commands.log, 0, root",
+        "auth-failures.log, 0, root",
         "private/shop/app.log, 0, root",
         "rsyslog/web-2/shop.log, 0, root",
         "hosts/shop.log.d/a, 0, root",
