@@ -100,6 +100,16 @@ final class CalledSystem implements Clock {
             return protocol("amqp").open(1, 1);
         }
 
+        Pair presumedWaits(int calls, double seconds) {
+            totals.presumedWaits().add((long) (1e6 * seconds), calls);
+            return this;
+        }
+
+        Pair unknown(double rate) {
+            totals.addUnknown(draw(rate));
+            return this;
+        }
+
         Pair receives(int bytes) {
             totals.numbers().setReceivedBytes(bytes);
             return this;

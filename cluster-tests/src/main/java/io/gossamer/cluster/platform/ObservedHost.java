@@ -164,6 +164,11 @@ public final class ObservedHost implements AutoCloseable {
         return List.copyOf(reports);
     }
 
+    /** Goes on from the latest report, after a script that has taken too long. */
+    public void restartReports() {
+        reports.clear();
+    }
+
     private void collect() throws IOException {
         if (reports.isEmpty()) {
             files.latest().ifPresent(reports::add);

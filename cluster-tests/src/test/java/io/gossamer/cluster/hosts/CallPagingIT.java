@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stores with no log, no target and no spans page by their calls alone, with the defaults. */
-@Tag("extended")
 class CallPagingIT {
     private static final String GOSSAMER = "/mnt/gossamer/bin/gossamer ";
 
@@ -37,6 +36,7 @@ class CallPagingIT {
     }
 
     @Test
+    @Tag("extended")
     void aFullStoreAndALockedOneEachPageWithTheirReason() throws IOException {
         try (IsolatedHost host = new IsolatedHost("redis-server", "pgbench", "python3", "curl")) {
             host.start(6379, "redis-server --bind 127.0.0.1 --save '' --dir /mnt");
@@ -78,6 +78,31 @@ class CallPagingIT {
                                             "^PostgreSQL .*; psql on \\S+ likely holds the lock \\(idle in transaction for"));
             assertThat(get(host, "calls") + " " + get(host, "alerts")).doesNotContain("planted-secret");
             assertThat(runSuggestedCommands(host)).contains("pgbench", "psql");
+        }
+    }
+
+    /** The helper ends with its agent, so no packet of the hang is ever seen. */
+    @Test
+    @Tag("soak")
+    void aHangThatBeginsWhileTheDaemonRestartsPages() throws IOException {
+        try (IsolatedHost host = new IsolatedHost("pgbench", "python3", "curl")) {
+            host.run(POSTGRESQL);
+            host.run(
+                    GOSSAMER
+                            + "init --calls --config /mnt/web.yaml --data-dir /mnt/web --bind 127.0.0.1 --set api.authentication=false");
+            String agent = host.start(0, GOSSAMER + "agent --config /mnt/web.yaml");
+            host.start(7001, "pgbench -h 127.0.0.1 -U app -n -c 4 -R 10 -T 400 -f /mnt/query.sql postgres");
+            Await.until("800 calls", 200, () -> IsolatedHost.items(get(host, "calls"), "pairs").stream()
+                    .anyMatch(pair -> pair.has("calls") && pair.get("calls").getAsLong() >= 800));
+            host.stop(agent);
+
+            host.start(7002, "sh -c \"(echo 'begin; lock items;'; sleep 200) | psql -X -h 127.0.0.1 -U app postgres\"");
+            Await.until("all clients to wait", 30, () -> host.run(
+                            "psql -XAt -h 127.0.0.1 -U app postgres -c 'select count(*) from pg_locks where not granted'")
+                    .equals("4"));
+            host.start(0, GOSSAMER + "agent --config /mnt/web.yaml");
+
+            Await.until("an incident", 120, () -> incidents(host).toString().contains("get no answer"));
         }
     }
 

@@ -18,6 +18,9 @@ final class Capture implements AutoCloseable {
     /** A packet costs the applications about twice as much if it has this many bytes. */
     private static final int BYTES_PER_PACKET = 8_192;
 
+    /** Reading this many bytes costs the observer as much as a packet. */
+    private static final int READ_BYTES_PER_PACKET = 2_048;
+
     /** The kernel may still hold packets that are younger than this. */
     private static final long DELAY_MICROS = 2_500L * PacketRing.DELAY_MILLIS;
 
@@ -34,11 +37,13 @@ final class Capture implements AutoCloseable {
     private final Consumer<RuntimeException> onDefect;
     private final KernelHost host = new KernelHost();
     private final ConnectionTable table = new ConnectionTable(host);
+    private final AddressChanges addressChanges = new AddressChanges();
+    private final CaptureDepth depth;
     private final PacketSocket calls;
     private final PacketSocket connects;
     private final PacketRing ring;
     private final PacketRing.Reader reader = this::read;
-    private final NativeBlock polled = NativeBlock.of(16);
+    private final NativeBlock polled = NativeBlock.of(24);
     private final NativeBlock syn = NativeBlock.of(WireLimits.CAPTURED_BYTES);
     private final byte[] synBytes = new byte[WireLimits.CAPTURED_BYTES];
     private final Packet synPacket = new Packet();
@@ -50,6 +55,7 @@ final class Capture implements AutoCloseable {
     private int connectsLeft;
     private boolean incomplete;
     private boolean lookedAway;
+    private boolean begun;
 
     /**
      * @param packetsPerSecond the budget
@@ -60,14 +66,17 @@ final class Capture implements AutoCloseable {
         this.clock = clock;
         this.onDefect = onDefect;
         packetsPerWindow = (long) packetsPerSecond * ReportFiles.WINDOW_MILLIS / 1_000;
-        calls = new PacketSocket(SocketFilter.forCalls(excludedPorts));
+        depth = new CaptureDepth(excludedPorts, table.wholePorts());
+        calls = new PacketSocket(depth.filter());
         connects = new PacketSocket(SocketFilter.forConnects(excludedPorts));
         ring = new PacketRing(calls);
         polled.bytes()
                 .putInt(0, calls.fd)
                 .putShort(4, POLLIN)
-                .putInt(8, connects.fd)
-                .putShort(12, POLLIN);
+                .putInt(8, addressChanges.fd)
+                .putShort(12, POLLIN)
+                .putInt(16, connects.fd)
+                .putShort(20, POLLIN);
         endMicros = nowMicros();
         wallOffsetMicros = clock.wallNanos() / 1_000 - endMicros;
     }
@@ -82,12 +91,17 @@ final class Capture implements AutoCloseable {
         spent = 0;
         incomplete = false;
         host.beginWindow();
+        readAddressChanges();
         // The SYNs that came after the last window's share are stale.
         connectsLeft = Integer.MAX_VALUE;
         readConnects(false);
         connectsLeft = CONNECTS_MAX;
         connects.watch(true);
         calls.watch(true);
+        if (!begun) {
+            begun = true;
+            table.findEarlierWaits();
+        }
         // Binding a socket again takes the kernel some milliseconds.
         long watchedFrom = lookedAway ? nowMicros() : startMicros;
         long watchedUntil = readUntil(startMicros + WINDOW_MICROS, true);
@@ -116,7 +130,9 @@ final class Capture implements AutoCloseable {
     private long readUntil(long deadlineMicros, boolean withinBudget) throws IOException {
         while (true) {
             checkClock();
+            depth.update(calls);
             while (ring.readBlock(reader)) {
+                depth.update(calls);
                 if (withinBudget && spent >= packetsPerWindow) {
                     return nowMicros();
                 }
@@ -127,17 +143,29 @@ final class Capture implements AutoCloseable {
                 return now;
             }
             int ready =
-                    LibC.poll(polled.address(), connectsLeft > 0 ? 2 : 1, (int) ((deadlineMicros - now) / 1_000 + 1));
+                    LibC.poll(polled.address(), connectsLeft > 0 ? 3 : 2, (int) ((deadlineMicros - now) / 1_000 + 1));
             if (ready > 0 && polled.bytes().getShort(14) != 0) {
+                readAddressChanges();
+            }
+            if (ready > 0 && connectsLeft > 0 && polled.bytes().getShort(22) != 0) {
                 readConnects(true);
             }
         }
     }
 
-    private void read(byte[] packet, int captured, int length, long unixMicros) {
-        spent += 1 + length / BYTES_PER_PACKET;
+    private void readAddressChanges() throws IOException {
+        if (addressChanges.take()) {
+            host.addNewAddresses();
+        }
+    }
+
+    private void read(byte[] bytes, int offset, int captured, int length, long unixMicros) {
+        spent += 1 + Math.max(length / BYTES_PER_PACKET, captured / READ_BYTES_PER_PACKET);
+        if (captured >= WireLimits.LONG_CAPTURED_BYTES) {
+            depth.add(length);
+        }
         try {
-            table.add(packet, captured, length, unixMicros - wallOffsetMicros);
+            table.add(bytes, offset, captured, length, unixMicros - wallOffsetMicros);
         } catch (RuntimeException defect) {
             incomplete = true;
             onDefect.accept(defect);
@@ -151,7 +179,7 @@ final class Capture implements AutoCloseable {
                 return;
             }
             syn.bytes().get(0, synBytes, 0, length);
-            if (lookUp && synPacket.parse(synBytes, length, length, 0)) {
+            if (lookUp && synPacket.parse(synBytes, 0, length, length, 0)) {
                 host.onConnect(synPacket.source(), synPacket.destination());
             }
         }
@@ -170,6 +198,7 @@ final class Capture implements AutoCloseable {
     private void checkForLoss() throws IOException {
         long lost = ring.takeDropped();
         dropped += lost;
+        depth.endWindow(lost > 0);
         incomplete |= lost > 0;
         if (incomplete) {
             table.doubtWaits();
@@ -180,6 +209,7 @@ final class Capture implements AutoCloseable {
     public void close() {
         calls.close();
         connects.close();
+        addressChanges.close();
         host.close();
     }
 }

@@ -2,6 +2,7 @@ package io.gossamer.calls.observer;
 
 import io.gossamer.calls.wire.Endpoint;
 import io.gossamer.calls.wire.Host;
+import io.gossamer.calls.wire.WireLimits;
 import io.gossamer.core.os.sockets.DiagSockets;
 import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.core.os.sockets.TcpSocket;
@@ -10,11 +11,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -28,24 +31,31 @@ final class KernelHost implements Host, AutoCloseable {
 
     private final DiagSockets sockets = new DiagSockets();
     private final BitSet listeners = new BitSet();
-    private Set<HostAddress> addresses = Set.of();
+    private Set<HostAddress> addresses = new HashSet<>();
 
     /** By client and server, the sockets that were looked up at their SYN, in this window and the last. */
     private Map<List<Endpoint>, CallReport.Owner> connecting = new HashMap<>();
 
     private Map<List<Endpoint>, CallReport.Owner> connectingBefore = new HashMap<>();
     private int lookups;
+    private int checks;
     private long windows;
     private boolean listenersKnown;
 
     void beginWindow() throws IOException {
         lookups = 0;
+        checks = 0;
         listenersKnown = false;
         connectingBefore = connecting;
         connecting = new HashMap<>();
         if (windows++ % WINDOWS_PER_REFRESH == 0) {
             addresses = readAddresses();
         }
+    }
+
+    /** One that is gone stays until the next refresh, because its last calls are yet to be reported. */
+    void addNewAddresses() throws IOException {
+        addresses.addAll(readAddresses());
     }
 
     private static Set<HostAddress> readAddresses() throws IOException {
@@ -126,16 +136,63 @@ final class KernelHost implements Host, AutoCloseable {
         try {
             return sockets.find(client.address(), client.port(), server.address(), server.port())
                     .filter(socket -> socket.inode() != 0 && socket.state() != TcpSocket.LISTEN)
-                    .map(socket -> CallReport.Owner.newBuilder()
-                            .setUid(socket.uid())
-                            .setCgroup(socket.cgroup())
-                            .setInode(socket.inode())
-                            .build())
+                    .map(KernelHost::owner)
                     .orElse(null);
         } catch (IOException withoutSockDiag) {
             lookups = LOOKUPS_MAX;
             return null;
         }
+    }
+
+    private static CallReport.Owner owner(TcpSocket socket) {
+        return CallReport.Owner.newBuilder()
+                .setUid(socket.uid())
+                .setCgroup(socket.cgroup())
+                .setInode(socket.inode())
+                .build();
+    }
+
+    @Override
+    public boolean isHeld(Endpoint client, Endpoint server) {
+        return ++checks <= LOOKUPS_MAX
+                && check(client, server).filter(socket -> socket.inode() != 0).isPresent();
+    }
+
+    @Override
+    public long waitMillis(Endpoint client, Endpoint server) {
+        return ++checks > LOOKUPS_MAX
+                ? -1
+                : check(client, server)
+                        .map(socket -> socket.progress().waitMillis())
+                        .orElse(0);
+    }
+
+    private Optional<TcpSocket> check(Endpoint client, Endpoint server) {
+        try {
+            return sockets.findWithProgress(client.address(), client.port(), server.address(), server.port())
+                    .filter(socket -> socket.state() != TcpSocket.LISTEN);
+        } catch (IOException withoutSockDiag) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public List<Wait> waits() {
+        List<Wait> waits = new ArrayList<>();
+        try {
+            sockets.list(1 << TcpSocket.ESTABLISHED, socket -> {
+                if (socket.progress().waitMillis() > 0 && waits.size() < WireLimits.CONNECTIONS_MAX) {
+                    waits.add(new Wait(
+                            new Endpoint(socket.local(), socket.localPort()),
+                            new Endpoint(socket.remote(), socket.remotePort()),
+                            owner(socket),
+                            socket.progress().waitMillis()));
+                }
+            });
+        } catch (IOException withoutSockDiag) {
+            waits.clear();
+        }
+        return waits;
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.gossamer.calls.observer;
 
 import com.sun.jna.Pointer;
-import io.gossamer.calls.wire.WireLimits;
 import io.gossamer.core.os.libc.LibC;
 import io.gossamer.core.os.libc.NativeBlock;
 import java.io.IOException;
@@ -45,13 +44,12 @@ final class PacketRing {
 
     interface Reader {
         /** The bytes are valid only during the call. The time is that of the wall clock. */
-        void read(byte[] packet, int captured, int length, long unixMicros);
+        void read(byte[] bytes, int offset, int captured, int length, long unixMicros);
     }
 
     private final PacketSocket socket;
     private final ByteBuffer ring;
     private final NativeBlock statistics = NativeBlock.of(16);
-    private final byte[] packet = new byte[WireLimits.CAPTURED_BYTES];
     private final byte[] copy = new byte[BLOCK_BYTES];
     private int block;
 
@@ -77,10 +75,8 @@ final class PacketRing {
         block = (block + 1) % BLOCKS;
         int at = intAt(FIRST_PACKET);
         for (int left = intAt(PACKETS); left > 0; left--) {
-            int captured = Math.min(packet.length, intAt(at + CAPTURED));
-            System.arraycopy(copy, at + shortAt(at + NETWORK_HEADER), packet, 0, captured);
             long micros = Integer.toUnsignedLong(intAt(at + SECONDS)) * 1_000_000 + intAt(at + NANOS) / 1_000;
-            reader.read(packet, captured, intAt(at + LENGTH), micros);
+            reader.read(copy, at + shortAt(at + NETWORK_HEADER), intAt(at + CAPTURED), intAt(at + LENGTH), micros);
             at += intAt(at);
         }
         return true;

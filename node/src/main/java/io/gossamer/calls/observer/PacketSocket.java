@@ -36,6 +36,11 @@ final class PacketSocket implements AutoCloseable {
                             ? "reading packets needs the capability CAP_NET_RAW"
                             : "cannot open a packet socket: " + LibC.lastError());
         }
+        attach(filter);
+    }
+
+    /** It takes the place of the earlier one at once. */
+    void attach(SocketFilter filter) throws IOException {
         NativeBlock program = NativeBlock.of(filter.size() * SocketFilter.INSTRUCTION_BYTES);
         filter.writeTo(program.bytes());
         scratch.bytes().putLong(0, 0).putShort(0, (short) filter.size()).putLong(8, program.address());

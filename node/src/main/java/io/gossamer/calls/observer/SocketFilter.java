@@ -21,17 +21,32 @@ final class SocketFilter {
     private static final int LOAD_HALF_AFTER_X = 0x48;
     private static final int LOAD_BYTE_AFTER_X = 0x50;
     private static final int LOAD_LENGTH = 0x80;
+    private static final int LOAD_WORD_AFTER_X = 0x40;
+    private static final int SET = 0x00;
+    private static final int LOAD_MEMORY = 0x60;
+    private static final int STORE = 0x02;
+    private static final int STORE_X = 0x03;
+    private static final int SET_X_FROM_MEMORY = 0x61;
     private static final int SET_X = 0x01;
     private static final int SET_X_TO_IPV4_HEADER = 0xb1;
     private static final int COPY_TO_X = 0x07;
+    private static final int ADD = 0x04;
+    private static final int SUBTRACT = 0x14;
     private static final int ADD_X = 0x0c;
     private static final int AND = 0x54;
     private static final int SHIFT_RIGHT = 0x74;
     private static final int IF_EQUAL = 0x15;
+    private static final int IF_ABOVE = 0x25;
     private static final int IF_ABOVE_X = 0x2d;
     private static final int IF_AT_LEAST = 0x35;
     private static final int IF_ANY_BIT = 0x45;
     private static final int RETURN = 0x06;
+    private static final int RETURN_RESULT = 0x16;
+
+    /** Places in the filter's memory. */
+    private static final int TRANSPORT_OFFSET = 0;
+
+    private static final int CUT_LENGTH = 1;
 
     /** What the kernel knows of a packet, at offsets below zero. */
     private static final int ETHER_TYPE = -0x1000;
@@ -52,9 +67,15 @@ final class SocketFilter {
 
     private SocketFilter() {}
 
-    /** Keeps TCP packets with data, SYN, FIN or RST, DNS over UDP, and ICMP's unreachable destinations. */
-    static SocketFilter forCalls(Collection<Integer> excludedPorts) {
+    /**
+     * Keeps TCP packets with data, SYN, FIN or RST, DNS over UDP, and ICMP's unreachable destinations.
+     *
+     * @param wholeBytes the length up to which the packets of {@code wholePorts} are not cut
+     */
+    static SocketFilter forCalls(Collection<Integer> excludedPorts, Collection<Integer> wholePorts, int wholeBytes) {
         SocketFilter filter = new SocketFilter();
+        // The kernel wants memory to be set on every path, even on one that has returned.
+        filter.add(STORE_X, TRANSPORT_OFFSET);
         // On loopback, each packet that goes out also comes in.
         filter.add(LOAD_WORD, PACKET_TYPE).jump(IF_EQUAL, OUTGOING, NEXT, "ip");
         filter.add(LOAD_WORD, DEVICE_TYPE).jump(IF_EQUAL, LOOPBACK, DROP, NEXT);
@@ -66,11 +87,39 @@ final class SocketFilter {
         String dns = excludedPorts.contains(53) ? DROP : KEEP;
         filter.label("udp").add(LOAD_HALF_AFTER_X, 0).jump(IF_EQUAL, 53, dns, NEXT);
         filter.add(LOAD_HALF_AFTER_X, 2).jump(IF_EQUAL, 53, dns, DROP);
-        filter.label("tcp").exclude(excludedPorts);
-        filter.add(LOAD_BYTE_AFTER_X, 13).jump(IF_ANY_BIT, 7, KEEP, NEXT);
+        filter.label("tcp").jumpIfPort(excludedPorts, DROP);
+        filter.add(STORE_X, TRANSPORT_OFFSET).add(LOAD_BYTE_AFTER_X, 13).jump(IF_ANY_BIT, 7, "cut", NEXT);
         filter.add(LOAD_BYTE_AFTER_X, 12).add(AND, 0xf0).add(SHIFT_RIGHT, 2).add(ADD_X, 0);
-        filter.add(COPY_TO_X, 0).add(LOAD_LENGTH, 0).jump(IF_ABOVE_X, 0, KEEP, DROP);
-        return filter.finish();
+        filter.add(COPY_TO_X, 0).add(LOAD_LENGTH, 0).jump(IF_ABOVE_X, 0, "cut", DROP);
+        filter.finish().label("cut").cut(wholePorts, wholeBytes);
+        return filter;
+    }
+
+    /** Returns how much of a TCP packet is captured. That length also tells how a cut packet ends; see {@link WireLimits#FINAL_MARK}. */
+    private void cut(Collection<Integer> wholePorts, int wholeBytes) {
+        add(LOAD_LENGTH, 0).jump(IF_ABOVE, WireLimits.CAPTURED_BYTES + WireLimits.FINAL_MARK, NEXT, "whole");
+        add(SET_X_FROM_MEMORY, TRANSPORT_OFFSET).jumpIfPort(wholePorts, "whole port");
+        add(SET, WireLimits.CAPTURED_BYTES).jump(IF_AT_LEAST, 0, "ending", "ending");
+        label("whole port").add(LOAD_LENGTH, 0).jump(IF_ABOVE, wholeBytes, NEXT, "whole");
+        add(SET, WireLimits.LONG_CAPTURED_BYTES);
+        label("ending")
+                .add(STORE, CUT_LENGTH)
+                .add(LOAD_LENGTH, 0)
+                .add(SUBTRACT, 16)
+                .add(COPY_TO_X, 0);
+        add(LOAD_WORD_AFTER_X, 12).jump(IF_EQUAL, 0x0d0a_0d0a, "final", NEXT);
+        // FastCGI's END_REQUEST has the version 1, the type 3, and eight bytes without padding.
+        add(LOAD_HALF_AFTER_X, 0).jump(IF_EQUAL, 0x0103, NEXT, "other");
+        add(LOAD_WORD_AFTER_X, 4).jump(IF_EQUAL, 0x0008_0000, "final", "other");
+        label("final")
+                .add(LOAD_MEMORY, CUT_LENGTH)
+                .add(ADD, WireLimits.FINAL_MARK)
+                .add(RETURN_RESULT, 0);
+        label("other")
+                .add(LOAD_MEMORY, CUT_LENGTH)
+                .add(ADD, WireLimits.OTHER_MARK)
+                .add(RETURN_RESULT, 0);
+        label("whole").add(RETURN, WireLimits.WHOLE_BYTES);
     }
 
     /** Keeps the SYNs that leave an interface. */
@@ -78,7 +127,7 @@ final class SocketFilter {
         SocketFilter filter = new SocketFilter();
         filter.add(LOAD_WORD, PACKET_TYPE).jump(IF_EQUAL, OUTGOING, NEXT, DROP).loadProtocol();
         filter.jump(IF_EQUAL, 6, NEXT, DROP).add(LOAD_BYTE_AFTER_X, 13).add(AND, 0x12);
-        filter.jump(IF_EQUAL, 2, NEXT, DROP).exclude(excludedPorts);
+        filter.jump(IF_EQUAL, 2, NEXT, DROP).jumpIfPort(excludedPorts, DROP);
         return filter.finish();
     }
 
@@ -91,10 +140,10 @@ final class SocketFilter {
         label("transport");
     }
 
-    private void exclude(Collection<Integer> ports) {
+    private void jumpIfPort(Collection<Integer> ports, String label) {
         for (int offset = 0; offset <= 2 && !ports.isEmpty(); offset += 2) {
             add(LOAD_HALF_AFTER_X, offset);
-            ports.forEach(port -> jump(IF_EQUAL, port, DROP, NEXT));
+            ports.forEach(port -> jump(IF_EQUAL, port, label, NEXT));
         }
     }
 

@@ -13,6 +13,7 @@ final class FastCgi implements Recogniser {
     private static final int STDERR = 7;
     private static final int LAST_TYPE = 11;
     private static final int OVERLOADED = 2;
+    private static final int END_LENGTH = 16;
 
     private final Position requests = new Position();
     private final Position replies = new Position();
@@ -20,6 +21,8 @@ final class FastCgi implements Recogniser {
     private String method = "";
     private boolean routed;
     private boolean fatal;
+    private boolean awaitsEnd;
+    private boolean hasHiddenStatus;
 
     static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
         return fromClient && beginsRequest(data) ? new FastCgi() : null;
@@ -47,12 +50,18 @@ final class FastCgi implements Recogniser {
     }
 
     @Override
+    public boolean needsWholePackets() {
+        return hasHiddenStatus;
+    }
+
+    @Override
     public void onRequest(Segment data, Turn turn) {
         int at = requests.start(data);
         if (turn.isNew() && beginsRequest(data)) {
             at = 0;
             replies.lose();
             awaitsStatus = true;
+            awaitsEnd = true;
             method = "";
             routed = false;
             fatal = false;
@@ -99,6 +108,8 @@ final class FastCgi implements Recogniser {
             int content = at + HEADER;
             int end = contentEnd(data, at);
             if (type == STDERR) {
+                // PHP logs before it answers, and the next trace may be long.
+                hasHiddenStatus = true;
                 fatal |= data.contains("PHP Fatal error", content, end)
                         || data.contains("PHP Parse error", content, end);
             } else if (type == STDOUT && end > content) {
@@ -110,13 +121,26 @@ final class FastCgi implements Recogniser {
                 }
             }
         }
-        replies.stop(at, data);
+        replies.hold(at, data);
         if (awaitsStatus && replies.isKnown()) {
             turn.keepWaiting();
         } else if (awaitsStatus) {
             awaitsStatus = false;
             countUnseenStatus(turn);
+        } else if (awaitsEnd) {
+            readEnd(data, turn);
         }
+    }
+
+    private void readEnd(Segment data, Turn turn) {
+        int last = data.length() - END_LENGTH;
+        awaitsEnd = data.isWhole()
+                ? !(isRecord(data, last) && data.u8(last + 1) == END_REQUEST) && last >= 0
+                : data.ending() == Segment.Ending.OTHER;
+        if (!data.isWhole() && data.ending() == Segment.Ending.UNKNOWN) {
+            turn.doubtOutcome();
+        }
+        turn.setUnfinished(awaitsEnd);
     }
 
     private void readHeaders(Segment data, int start, int end, Turn turn) {
@@ -126,10 +150,12 @@ final class FastCgi implements Recogniser {
             int status = Words.matches(data, line, "STATUS: ") ? data.threeDigits(line + "Status: ".length()) : -1;
             if (status >= 100 && status < 600) {
                 Http.count(method, status, turn);
+                awaitsEnd = status < 300;
                 return;
             }
+            awaitsEnd &= !Words.matches(data, line, Http.EVENT_STREAM);
         }
-        if (line < data.captured()) {
+        if (line < data.captured() || line == end) {
             turn.confirmRoute();
         } else {
             countUnseenStatus(turn);
@@ -138,10 +164,12 @@ final class FastCgi implements Recogniser {
 
     /** PHP's stack trace comes first, and can push the status beyond what is captured. */
     private void countUnseenStatus(Turn turn) {
+        hasHiddenStatus = true;
+        awaitsEnd = false;
         if (fatal) {
             turn.fail(CallFailures.Kind.ERROR, "fatal error");
         } else {
-            turn.confirmRoute();
+            turn.doubtOutcome();
         }
     }
 
@@ -150,5 +178,6 @@ final class FastCgi implements Recogniser {
         requests.lose();
         replies.lose();
         awaitsStatus = false;
+        awaitsEnd = false;
     }
 }

@@ -4,7 +4,7 @@ import io.gossamer.proto.CallFailures;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the request lines, the statuses and the lengths of the replies of HTTP/1 (RFC 9112). It quotes nothing. */
+/** Reads the request lines, the statuses and the ends of the replies of HTTP/1 (RFC 9112). It quotes nothing. */
 final class Http implements Recogniser {
     static final Words METHODS = new Words("""
             GET HEAD POST PUT PATCH DELETE OPTIONS CONNECT TRACE QUERY PURGE PROPFIND PROPPATCH MKCOL COPY MOVE LOCK UNLOCK REPORT""");
@@ -17,11 +17,13 @@ final class Http implements Recogniser {
     /** Any client can get these, by its method or its version. */
     private static final Set<Integer> UNSUPPORTED = Set.of(501, 505);
 
-    private static final String LENGTH_FIELD = "CONTENT-LENGTH: ";
-    private static final int LENGTH_DIGITS_MAX = 15;
+    static final String EVENT_STREAM = "CONTENT-TYPE: TEXT/EVENT-STREAM";
 
-    /** The bytes that are missing from the present reply, if its length is known. */
-    private long missing;
+    private static final String HOST_FIELD = "HOST: ";
+
+    private final HttpBody body = new HttpBody();
+    private boolean namesServer = true;
+    private int hostHash;
 
     /** Of the request that awaits its status. It is empty if the request line was not seen. */
     private @Nullable String method;
@@ -62,18 +64,58 @@ final class Http implements Recogniser {
     }
 
     @Override
+    public boolean needsWholePackets() {
+        return body.hasHadLongHeaders();
+    }
+
+    @Override
     public void onRequest(Segment data, Turn turn) {
         if (!turn.isNew()) {
             return;
         }
-        missing = 0;
+        body.forget();
         method = methodOf(data);
         if (method.isEmpty()) {
             turn.expectNoReply(); // perhaps the rest of a body, which the server has answered early
         } else {
             int start = method.length() + 1;
+            namesServer = namesServer && turn.wantsServerName();
+            if (namesServer && data.u8(start) == '/') {
+                readHost(data, turn);
+            }
             setRoute(method, data, start, data.find(' ', start), turn);
         }
+    }
+
+    /** A proxy passes on the name that its visitor has sent, which is not that of the server behind it. */
+    private void readHost(Segment data, Turn turn) {
+        int line = data.find('\n', 0) + 1;
+        while (data.u8(line) > '\r' && !Words.matches(data, line, HOST_FIELD)) {
+            line = data.find('\n', line) + 1;
+        }
+        int start = line + HOST_FIELD.length();
+        int end = start;
+        int hash = 0;
+        for (; data.u8(end) > '\r' && data.u8(end) != ':'; end++) {
+            hash = 31 * hash + data.u8(end);
+        }
+        if (data.u8(line) > '\r' && end < data.captured() && !data.isDigit(end - 1) && hash != hostHash) {
+            hostHash = hash;
+            if (!isForwarded(data)) {
+                turn.setServerName(data.text(start, end));
+            }
+        }
+    }
+
+    private static boolean isForwarded(Segment data) {
+        for (int line = data.find('\n', 0) + 1; data.u8(line) > '\r'; line = data.find('\n', line) + 1) {
+            if (Words.matches(data, line, "X-FORWARDED-")
+                    || Words.matches(data, line, "X-REAL-IP:")
+                    || Words.matches(data, line, "FORWARDED:")) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Takes the path of a request's target, without a proxy's scheme and host and without the query. */
@@ -89,14 +131,16 @@ final class Http implements Recogniser {
 
     @Override
     public void onReply(Segment data, Turn turn) {
-        if (missing > 0) {
-            missing -= data.length();
-            turn.setUnfinished(missing > 0);
+        if (body.isAwaited()) {
+            body.read(data, 0, turn);
             return;
         }
         int at = 0;
         int status = statusAt(data, at);
         if (method == null || status < 0) {
+            if (method != null) {
+                turn.doubtOutcome();
+            }
             return;
         }
         while (status >= 100 && status < 200 && status != SWITCHING_PROTOCOLS) {
@@ -115,35 +159,9 @@ final class Http implements Recogniser {
         } else if (status == SWITCHING_PROTOCOLS || (method.equals("CONNECT") && status < 300)) {
             turn.becomeStream();
         } else if (status < 300 && status != NO_CONTENT && !method.equals("HEAD") && !method.isEmpty()) {
-            missing = missingBytes(data, at);
-            turn.setUnfinished(missing > 0);
+            body.begin(data, at, turn);
         }
         method = null;
-    }
-
-    /** It is 0 if that is not known. A short segment that has some of the body is taken to have all, which spares most replies the search. */
-    private static long missingBytes(Segment data, int start) {
-        if (data.isWhole() && !data.has(data.length() - 4, "\r\n\r\n")) {
-            return 0;
-        }
-        long length = 0;
-        for (int line = data.find('\n', start) + 1; line < data.captured(); line = data.find('\n', line) + 1) {
-            if (data.has(line, "\r\n")) {
-                return Math.max(0, line + 2 + length - data.length());
-            }
-            if (Words.matches(data, line, LENGTH_FIELD)) {
-                length = numberAt(data, line + LENGTH_FIELD.length());
-            }
-        }
-        return 0;
-    }
-
-    private static long numberAt(Segment data, int start) {
-        long number = 0;
-        for (int at = start; data.isDigit(at) && at < start + LENGTH_DIGITS_MAX; at++) {
-            number = 10 * number + data.u8(at) - '0';
-        }
-        return number;
     }
 
     /** Many sites redirect every unknown page, so that does not show that a page exists. */
@@ -161,7 +179,7 @@ final class Http implements Recogniser {
 
     @Override
     public void onGap() {
-        missing = 0;
+        body.forget();
         method = null;
     }
 }

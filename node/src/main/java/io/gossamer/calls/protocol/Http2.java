@@ -50,6 +50,7 @@ final class Http2 implements Recogniser {
     private int lastStream;
     private KnownPaths.Path lastPath = KnownPaths.Path.UNKNOWN;
     private boolean carriesGrpc;
+    private boolean hasHiddenAnswer;
 
     /** A bit for each length that the uncaptured end of a reply has had while no other call waited. Such an end holds only trailers. */
     private long usualEnds;
@@ -121,6 +122,11 @@ final class Http2 implements Recogniser {
     @Override
     public String protocol() {
         return "http2";
+    }
+
+    @Override
+    public boolean needsWholePackets() {
+        return hasHiddenAnswer;
     }
 
     @Override
@@ -209,8 +215,9 @@ final class Http2 implements Recogniser {
         if (!streams.hasWaitingCall()) {
             usualEnds |= bit;
         } else {
-            streams.doubtAll((usualEnds & bit) == 0);
+            hasHiddenAnswer = true;
         }
+        streams.doubtAll((usualEnds & bit) == 0);
     }
 
     private void readReply(Segment data, int frame, Streams streams) {
@@ -260,7 +267,7 @@ final class Http2 implements Recogniser {
         } else if (has(data, frame, END_STREAM)) {
             // A block with a status of HTTP is the stream's first, so no message can have been missed.
             if (grpc != 0 && streams.lacksMessage(stream, http != HeaderBlocks.UNKNOWN)) {
-                streams.fail(stream, Kind.REJECTED, "a gRPC error");
+                streams.fail(stream, Kind.KIND_UNKNOWN, "empty gRPC replies");
             }
             streams.succeed(stream);
             streams.forget(stream);

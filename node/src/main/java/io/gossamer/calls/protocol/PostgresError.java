@@ -45,7 +45,11 @@ final class PostgresError {
     static boolean fail(Segment data, int at, Turn turn) {
         int code = field(data, at, 'C');
         if (data.u8(at + Postgres.HEADER) != 'S' || !isState(data, code) || data.u8(code + STATE_LENGTH) != 0) {
-            return false;
+            boolean cut = Postgres.end(data, at) > data.captured() && data.has(at + Postgres.HEADER, "SERROR");
+            if (cut) {
+                turn.fail(CallFailures.Kind.REJECTED, "");
+            }
+            return cut;
         }
         String state = data.text(code, code + STATE_LENGTH);
         if (state.equals(IDLE_SESSION)) {
@@ -96,10 +100,12 @@ final class PostgresError {
         int message = field(data, at, 'M');
         int routine = field(data, at, 'R');
         int context = field(data, at, 'W');
+        // A long detail can hide the fields that show where the message comes from.
         boolean raised = state.startsWith("P0")
                 || state.startsWith("38")
                 || (routine >= 0 ? data.has(routine, "exec_stmt_raise") : context >= 0);
-        if (message < 0 || raised) {
+        boolean mayBeRaised = routine < 0 && Postgres.end(data, at) > data.captured() && !isServers(data, at, state);
+        if (message < 0 || raised || mayBeRaised) {
             return "";
         }
         int end = data.find('\0', message);

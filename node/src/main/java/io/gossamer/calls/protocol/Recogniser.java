@@ -25,6 +25,11 @@ public interface Recogniser {
         return false;
     }
 
+    /** Whether it needs more than the beginning of each packet. The packets of its server's port are then captured whole. */
+    default boolean needsWholePackets() {
+        return false;
+    }
+
     /** Whether the data belongs to no turn. It is then not passed on. */
     default boolean isNoise(Segment data) {
         return false;

@@ -95,13 +95,18 @@ final class Redis implements Recogniser {
     }
 
     @Override
+    public boolean needsWholePackets() {
+        return true;
+    }
+
+    @Override
     public void onRequest(Segment data, Turn turn) {
         requestsCut &= !turn.isNew();
         boolean known = requests.isKnown();
         int at = requests.start(data);
         at = at == Position.UNKNOWN && !command(data, 0).isEmpty() ? 0 : at;
         arguments = known ? arguments : 0;
-        while (at >= 0 && at < data.captured()) {
+        while (at >= 0 && at < data.captured() && !isSplit(data, at, arguments == 0 ? 3 : 1)) {
             int count = arguments == 0 && data.u8(at) == '*' ? number(data, at) : -1;
             if (count > 0) {
                 readCommand(data, at, turn);
@@ -111,8 +116,20 @@ final class Redis implements Recogniser {
                 at = arguments-- > 0 && data.u8(at) == '$' ? afterString(data, at) : -1;
             }
         }
-        requests.stop(at, data);
+        requests.hold(at, data);
         requestsCut |= !requests.isKnown();
+    }
+
+    /** Whether the next lines go on in the following segment. A command's name is in its third. */
+    private static boolean isSplit(Segment data, int start, int lines) {
+        if (data.length() - start > Position.HELD_MAX || !data.isWhole() || (lines > 1 && data.u8(start) != '*')) {
+            return false;
+        }
+        int at = start;
+        for (int left = lines; left > 0; left--) {
+            at = nextLine(data, at);
+        }
+        return at > data.length();
     }
 
     private void readCommand(Segment data, int at, Turn turn) {
@@ -160,7 +177,7 @@ final class Redis implements Recogniser {
         int at = replies.start(data);
         boolean answers = at < 0 || ((at > 0 || elements > 0) && !inPush);
         boolean failed = false;
-        while (at >= 0 && at < data.captured()) {
+        while (at >= 0 && at < data.captured() && !isSplit(data, at, 1)) {
             int type = data.u8(at);
             if (elements == 0) {
                 inPush = type == '>';
@@ -173,7 +190,15 @@ final class Redis implements Recogniser {
             elements--;
             at = afterElement(data, at, type);
         }
-        replies.stop(at, data);
+        replies.hold(at, data);
+        if (!replies.isKnown()) {
+            if (requestsCut && !turn.hasOpenCall() && elements == 0) {
+                turn.addCall(""); // it stands for the rest of the pipeline
+            }
+            turn.doubtOutcome();
+        }
+        turn.setUnfinished(
+                replies.isKnown() && !inPush && (elements > 0 || replies.isInMessage() || turn.hasOpenCall()));
         if (startsStream && (inPush || (answers && !turn.hasOpenCall()))) {
             startsStream = false;
             if (!failed) {

@@ -1,17 +1,27 @@
 package io.gossamer.calls.protocol;
 
 import java.nio.charset.StandardCharsets;
+import java.util.zip.Inflater;
 
 /**
- * The data of one packet. Only its beginning is captured, and the bytes are valid only during the call that passes it. Reading beyond
+ * The data of one packet. Often only its beginning is captured, and the bytes are valid only during the call that passes it. Reading beyond
  * what is captured gives -1, so that a cut packet matches nothing.
  */
 public final class Segment {
+    /** What the kernel has found at the end of a packet that it cut. */
+    public enum Ending {
+        UNKNOWN,
+        /** A blank line, which ends the chunks of HTTP, or the record that ends a request of FastCGI. */
+        FINAL,
+        OTHER
+    }
+
     private byte[] bytes = {};
     private int offset;
     private int captured;
     private int length;
     private boolean first;
+    private Ending ending = Ending.UNKNOWN;
 
     /** @param startsBurst see {@link #isFirst} */
     public Segment set(byte[] packet, int start, int capturedBytes, int wholeBytes, boolean startsBurst) {
@@ -20,7 +30,37 @@ public final class Segment {
         captured = capturedBytes;
         length = wholeBytes;
         first = startsBurst;
+        ending = Ending.UNKNOWN;
         return this;
+    }
+
+    public Segment withEnding(Ending found) {
+        ending = found;
+        return this;
+    }
+
+    Ending ending() {
+        return ending;
+    }
+
+    Segment setToPartOf(Segment whole, int start, int capturedBytes, int wholeBytes, boolean startsBurst) {
+        return set(whole.bytes, whole.offset + start, capturedBytes, wholeBytes, startsBurst);
+    }
+
+    /** Puts bytes before it, in the place of the packet's headers. Returns whether there was room. */
+    boolean prepend(byte[] earlier, int count) {
+        if (count > offset) {
+            return false;
+        }
+        offset -= count;
+        captured += count;
+        length += count;
+        System.arraycopy(earlier, 0, bytes, offset, count);
+        return true;
+    }
+
+    void feed(Inflater inflater, int start, int count) {
+        inflater.setInput(bytes, offset + start, count);
     }
 
     /** How many bytes can be read. */
@@ -90,7 +130,7 @@ public final class Segment {
         return new Segment().set(bytes, offset + from, size, size, false);
     }
 
-    boolean isWhole() {
+    public boolean isWhole() {
         return captured == length;
     }
 

@@ -97,6 +97,9 @@ final class Smtp implements Recogniser {
                 turn.endCall();
             }
         }
+        if (turn.hasListedCalls() && turn.hasOpenCall() && !inReply) {
+            turn.doubtOutcome();
+        }
         if (lastStatus == READY && lastVerb.equals("STARTTLS")) {
             turn.handOver();
         }

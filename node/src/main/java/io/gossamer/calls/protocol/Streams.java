@@ -29,6 +29,7 @@ public interface Streams {
 
     boolean hasWaitingCall();
 
+    /** The answer has begun. The call can still fail until its stream ends, or for a moment if that goes on. */
     void succeed(int stream);
 
     /** Also ends the stream. */
@@ -37,7 +38,7 @@ public interface Streams {
     /** The client has given the stream up. */
     void abandon(int stream);
 
-    /** Ends the stream, and counts nothing. */
+    /** Ends the stream. A call that has no answer is not counted. */
     void forget(int stream);
 
     void forgetAfter(int stream);
@@ -45,7 +46,7 @@ public interface Streams {
     /**
      * The server has sent something that was not captured, so any call that waits may have been answered.
      *
-     * @param likely whether those calls are to be taken as answered. Otherwise they wait on, but not for ever.
+     * @param likely whether the outcome of those calls is unknown. Otherwise they wait on, but not for ever.
      */
     void doubtAll(boolean likely);
 }

@@ -4,7 +4,7 @@ import io.gossamer.proto.CallFailures;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Follows a TLS handshake, and keeps its tickets and closing alerts from passing for calls (RFC 5246, RFC 8446). */
+/** Follows a TLS handshake, and keeps its tickets, closing alerts and the control frames of HTTP/2 from passing for calls (RFC 5246, RFC 8446). */
 final class Tls implements Recogniser {
     private static final int HEADER = 5;
     private static final int CHANGE_CIPHER = 20;
@@ -18,6 +18,8 @@ final class Tls implements Recogniser {
 
     private static final int FINISHED_SHORT = 53;
     private static final int FINISHED_LONG = 69;
+
+    private static final int ALPN = 16;
 
     private static final int TICKET_MIN = 50;
     private static final int TICKET_MAX = 4_096;
@@ -46,6 +48,7 @@ final class Tls implements Recogniser {
         OPEN
     }
 
+    private final ControlRecords control = new ControlRecords();
     private Stage stage;
     private int firstRecord;
 
@@ -100,7 +103,7 @@ final class Tls implements Recogniser {
     public boolean isNoise(Segment data) {
         return !isInHandshake()
                 && isRecord(data, 0)
-                && isAlert(data, 0)
+                && (isAlert(data, 0) || (data.u8(0) == DATA && control.isAcknowledgement(size(data, 0))))
                 && end(data, 0) == data.length()
                 && !isPlainFatalAlert(data);
     }
@@ -122,14 +125,27 @@ final class Tls implements Recogniser {
     public void onRequest(Segment data, Turn turn) {
         if (stage == Stage.HELLO) {
             turn.setCalls(0);
-            readServerName(data, turn);
+            readHello(data, turn);
         } else if (stage == Stage.SERVER_HELLO) {
             readLastFlight(data, turn);
         } else if (isPlainFatalAlert(data)) {
             turn.expectNoReply();
         } else if (isRecord(data, 0) && data.u8(0) == DATA) {
-            turn.setCalls(1);
+            if (hasRequest(data, 0)) {
+                turn.setCalls(1);
+            } else {
+                turn.expectNoReply();
+            }
         }
+    }
+
+    private boolean hasRequest(Segment data, int start) {
+        boolean asks = false;
+        int at = start;
+        for (; isRecord(data, at); at = end(data, at)) {
+            asks |= data.u8(at) == DATA && !isAlert(data, at) && control.isRequest(size(data, at));
+        }
+        return asks || (at < data.length() && control.isRequest(RECORD_MAX));
     }
 
     private void readLastFlight(Segment data, Turn turn) {
@@ -137,7 +153,8 @@ final class Tls implements Recogniser {
         for (int at = 0; isRecord(data, at); at = end(data, at)) {
             int type = data.u8(at);
             if (!isInHandshake()) {
-                turn.setCalls(type == DATA && !isAlert(data, at) ? 1 : 0);
+                turn.setCalls(hasRequest(data, at) ? 1 : 0);
+                return;
             } else if (isAlert(data, at)) {
                 fail("the client", data, at, turn);
                 return;
@@ -145,8 +162,10 @@ final class Tls implements Recogniser {
                 return; // a second hello, which the server has asked for
             } else if (type == HANDSHAKE) {
                 stage = Stage.OPEN;
+                control.open(ControlRecords.OLD_OVERHEAD);
             } else if (type == DATA) {
                 stage = Stage.TICKETS;
+                control.open(ControlRecords.OVERHEAD);
                 if (size(data, at) != FINISHED_SHORT && size(data, at) != FINISHED_LONG) {
                     break; // the client's certificate
                 }
@@ -163,23 +182,42 @@ final class Tls implements Recogniser {
             turn.fail(CallFailures.Kind.HANDSHAKE, "not TLS", () -> "the server does not speak TLS");
         } else if (stage == Stage.HELLO) {
             stage = Stage.SERVER_HELLO;
-        } else if (stage == Stage.TICKETS) {
-            readTickets(data, turn);
+        } else if (!isInHandshake()) {
+            readRecords(data, turn);
         }
     }
 
     /** OpenSSL sends two tickets of one size. A single small record may be a ticket or the answer. */
-    private void readTickets(Segment data, Turn turn) {
-        int size = isRecord(data, 0) ? size(data, 0) : 0;
-        boolean small = size >= TICKET_MIN && size <= TICKET_MAX;
-        boolean alone = data.length() == HEADER + size;
-        if (small && alone && firstRecord == 0) {
+    private void readRecords(Segment data, Turn turn) {
+        boolean answers = false;
+        boolean doubtful = false;
+        boolean ambiguous = false;
+        int at = 0;
+        for (; isRecord(data, at) && !answers; at = end(data, at)) {
+            int size = size(data, at);
+            ambiguous |= control.isAmbiguous(size);
+            if (data.u8(at) != DATA || isAlert(data, at) || !control.isAnswer(size)) {
+                answers = data.u8(at) != DATA;
+                continue;
+            }
+            boolean small = stage == Stage.TICKETS && size >= TICKET_MIN && size <= TICKET_MAX;
+            doubtful = small && firstRecord == 0;
+            answers = !doubtful && !(small && size == firstRecord);
             firstRecord = size;
-            turn.doubtAnswer();
-            return;
+            stage = doubtful ? stage : Stage.OPEN;
         }
-        stage = Stage.OPEN;
-        if (small && ((alone && size == firstRecord) || (firstRecord == 0 && data.length() == 2 * (HEADER + size)))) {
+        // The header of a second ticket may lie beyond the captured bytes.
+        if (doubtful && data.length() - at == HEADER + firstRecord) {
+            stage = Stage.OPEN;
+            turn.keepWaiting();
+        } else if (answers || at < data.length()) {
+            stage = Stage.OPEN;
+            if (control.addAnswer(data.length()) && (at == 0 || data.u8(0) == DATA)) {
+                turn.setCalls(1);
+            }
+        } else if (doubtful || ambiguous) {
+            turn.doubtAnswer(ambiguous ? 0 : firstRecord);
+        } else {
             turn.keepWaiting();
         }
     }
@@ -194,7 +232,7 @@ final class Tls implements Recogniser {
                 () -> sender + " ends the TLS handshake" + (reason.isEmpty() ? "" : ": " + reason));
     }
 
-    private static void readServerName(Segment hello, Turn turn) {
+    private void readHello(Segment hello, Turn turn) {
         if (!hello.isFirst()) {
             return;
         }
@@ -203,12 +241,16 @@ final class Tls implements Recogniser {
         at += 1 + hello.u8(at);
         at += 2 + hello.u16(at);
         at += 1 + hello.u8(at) + 2;
-        while (hello.u16(at) > 0 && hello.u16(at + 2) >= 0) {
-            at += 4 + hello.u16(at + 2);
+        boolean offersHttp2 = false;
+        for (; hello.u16(at) >= 0 && hello.u16(at + 2) >= 0; at += 4 + hello.u16(at + 2)) {
+            int length = hello.u16(at + 7);
+            if (hello.u16(at) == 0 && length > 0 && at + 9 + length <= hello.captured()) {
+                turn.setServerName(hello.text(at + 9, at + 9 + length));
+            }
+            offersHttp2 |= hello.u16(at) == ALPN && hello.contains("\2h2", at + 4, at + 4 + hello.u16(at + 2));
         }
-        int length = hello.u16(at + 7);
-        if (hello.u16(at) == 0 && length > 0 && at + 9 + length <= hello.captured()) {
-            turn.setServerName(hello.text(at + 9, at + 9 + length));
+        if (offersHttp2 || at >= end(hello, 0)) {
+            control.setOffered(offersHttp2);
         }
     }
 

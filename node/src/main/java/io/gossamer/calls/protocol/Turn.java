@@ -28,6 +28,9 @@ public interface Turn {
     /** Names the call that is being answered, unless it has a name. */
     void nameCall(String operation);
 
+    /** Names the call that is being answered, in place of its name. */
+    void renameCall(String operation);
+
     /** Names the call after its route. The path lies between the offsets and has no query. It is empty if it is not known. */
     void setRoute(String method, Segment data, int pathStart, int pathEnd);
 
@@ -37,10 +40,13 @@ public interface Turn {
     /** One reply is complete, so what follows concerns the next call or step. */
     void endCall();
 
+    /** Whether calls or steps have been added to this turn, or have moved to it. */
+    boolean hasListedCalls();
+
     /** Whether a call or step has not been ended. */
     boolean hasOpenCall();
 
-    /** The server will not run the calls after the one that is being answered. */
+    /** The server will not run the calls that have not been ended. */
     void skipRemainingCalls();
 
     /** The server answers only when it has something to say, so the duration means nothing. */
@@ -52,10 +58,13 @@ public interface Turn {
     /** What the server has just sent is not the answer. A call that was waiting still waits. */
     void keepWaiting();
 
-    /** What the server has just sent may not be the answer. If it sends more in this turn, that is. */
-    void doubtAnswer();
+    /** What the server has just sent may not be the answer. If it sends more in this turn, that is. A ticket has a size other than 0. */
+    void doubtAnswer(int ticketBytes);
 
-    /** Whether the server has promised more of the answer. Until that has come, the call is not counted and can still fail. */
+    /** A part of the answer could not be read. The calls that have neither failed nor been ended by the end of the turn are unknown. */
+    void doubtOutcome();
+
+    /** Whether the server has promised more of the answer. Until that has come, a call can still fail, and is no success. */
     void setUnfinished(boolean unfinished);
 
     /**
@@ -84,6 +93,9 @@ public interface Turn {
 
     /** What follows is another protocol, as after a request for TLS, or is not what it seemed. The recogniser is dropped. */
     void handOver();
+
+    /** Whether {@link #setServerName} would be heeded. */
+    boolean wantsServerName();
 
     /** The name by which the client addresses the server. Anything but a host name is ignored. */
     void setServerName(String name);

@@ -1,5 +1,6 @@
 package io.gossamer.calls.wire;
 
+import io.gossamer.calls.protocol.ProxyHeader;
 import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallReport;
@@ -47,6 +48,14 @@ final class Connection {
     private int serverNext;
     private int requestStart;
     private final int synSequence;
+
+    /** The length of the data that came with the SYN, by TCP Fast Open. */
+    private int synBytes;
+
+    /** A failed connect is counted a moment later, unless the client has turned to the server's other address at this time. */
+    private CallFailures.@Nullable Kind connectFailure;
+
+    private long fallbackMicros;
 
     private long lastMicros;
     private long clientDataMicros;
@@ -124,15 +133,26 @@ final class Connection {
     }
 
     private void addWhileConnecting(Packet packet, boolean fromClient) {
-        boolean answer = !fromClient && packet.has(Packet.ACK) && packet.acknowledged == clientNext;
+        boolean answer = !fromClient
+                && packet.has(Packet.ACK)
+                && (packet.acknowledged == clientNext || packet.acknowledged == synSequence + 1);
         if (fromClient && packet.has(Packet.SYN)) {
             lastMicros = packet.micros;
+            fallbackMicros = packet.micros - fallbackMicros < WireLimits.SHORT_LIFE ? fallbackMicros : 0;
+            if (packet.length > 0 && synBytes == 0) {
+                synBytes = packet.length;
+                clientNext += synBytes;
+                conversation.open(packet.micros);
+                addData(packet, true);
+            }
         } else if (answer && packet.has(Packet.RST)) {
             failToConnect(CallFailures.Kind.REFUSED, packet.micros);
         } else if (answer && packet.has(Packet.SYN)) {
             serverNext = packet.sequence + 1;
             open(packet.micros);
-            conversation.open(packet.micros);
+            if (synBytes == 0) {
+                conversation.open(packet.micros);
+            }
         } else if (fromClient && packet.has(Packet.RST)) {
             state = State.CLOSED;
         } else if (packet.has(Packet.ACK) && isNear(fromClient ? packet.sequence : packet.acknowledged, clientNext)) {
@@ -164,12 +184,31 @@ final class Connection {
     }
 
     private void failToConnect(CallFailures.Kind kind, long micros) {
-        if (state == State.CONNECTING) {
-            row(micros).addFailures(kind, "", "", "", 1);
-            connectClock.add(row(micros), startMicros, micros);
-        }
+        connectFailure = state == State.CONNECTING ? kind : null;
+        conversation.doubtWait();
         state = State.CLOSED;
         lastMicros = micros;
+    }
+
+    boolean isIpv4() {
+        return server.address().high() == 0 && server.address().low() >>> Integer.SIZE == 0xffff;
+    }
+
+    /** Returns whether a later connect, of the other family, is the same client's next try. It is then counted in place of this one. */
+    boolean giveWayTo(Connection next) {
+        boolean failed = connectFailure != null && next.startMicros - lastMicros <= WireLimits.COPY;
+        boolean slow = state == State.CONNECTING && next.startMicros - startMicros >= WireLimits.GOODBYE;
+        if (!(failed || slow) || fallbackMicros != 0 || server.port() != next.server.port()) {
+            return false;
+        }
+        Host host = table.host;
+        boolean same = table.rows.isNear(client.address())
+                && hasLocalClient() == next.hasLocalClient()
+                && (owner == null || next.owner == null || owner.getUid() == next.owner.getUid())
+                && host.hasAddress(server.address()) == host.hasAddress(next.server.address())
+                && table.servers.nameOf(server.address()).equals(table.servers.nameOf(next.server.address()));
+        fallbackMicros = same ? next.startMicros : 0;
+        return same;
     }
 
     private static boolean isNear(int number, int expected) {
@@ -202,7 +241,9 @@ final class Connection {
         if (packet.length > 0 && !packet.has(Packet.RST)) {
             addData(packet, fromClient);
         }
-        if (closes && state == State.OPEN) {
+        if (closes && state != State.OPEN) {
+            conversation.onSecondClose(!fromClient, packet.has(Packet.RST), packet.micros);
+        } else if (closes) {
             state = State.CLOSED;
             boolean reset = packet.has(Packet.RST);
             conversation.onClose(
@@ -222,8 +263,12 @@ final class Connection {
         if (fromClient) {
             numbers.setSentBytes(numbers.getSentBytes() + packet.length);
             clientDataMicros = packet.micros;
-            if (state == State.OPEN && conversation.onRequest(packet)) {
-                requestStart = packet.sequence;
+            int start = packet.sequence + (packet.has(Packet.SYN) ? 1 : 0);
+            if (isNew && start == synSequence + 1) {
+                packet.skip(ProxyHeader.length(packet.data(true)));
+            }
+            if (state != State.CLOSED && packet.length > 0 && conversation.onRequest(packet)) {
+                requestStart = start;
             }
         } else {
             numbers.setReceivedBytes(numbers.getReceivedBytes() + packet.length);
@@ -237,14 +282,37 @@ final class Connection {
         conversation.doubtWait();
     }
 
-    /** Adds its state to the window. Returns whether it can be forgotten. */
+    /**
+     * Adds its state to the window. Returns whether it can be forgotten.
+     *
+     * @param crowded whether its room is needed, if it is idle
+     */
     boolean endWindow(long nowMicros, boolean crowded) {
         long quietMicros = nowMicros - lastMicros;
         if (state == State.CONNECTING || state == State.OVERDUE) {
             return endWindowWhileConnecting(nowMicros, quietMicros);
         }
+        if (state == State.CLOSED && quietMicros < WireLimits.IDLE && conversation.endClosingWindow(nowMicros)) {
+            return false;
+        }
+        if (connectFailure != null && quietMicros > WireLimits.COPY && fallbackMicros == 0) {
+            row(nowMicros).addFailures(connectFailure, "", "", "", 1);
+            connectClock.add(row(nowMicros), startMicros, lastMicros);
+        }
+        boolean checked = unsure
+                && state == State.OPEN
+                && hasLocalClient()
+                && conversation.mayWaitUnseen(quietMicros < WireLimits.WAIT_SEARCH);
+        if (checked && quietMicros >= WireLimits.SHORT_LIFE) {
+            long millis = table.host.waitMillis(client, server);
+            unsure = millis < 0 || !conversation.confirmWait(1_000 * millis, nowMicros);
+            waiting |= !unsure;
+        }
         // A young connection has probably closed while packets were missed.
-        boolean lost = unsure && isNew && lastMicros - startMicros < WireLimits.SHORT_LIFE;
+        boolean lost = unsure
+                && isNew
+                && lastMicros - startMicros < WireLimits.SHORT_LIFE
+                && !(checked && quietMicros < WireLimits.SHORT_LIFE);
         long idleMicros =
                 crowded ? WireLimits.IDLE_WHEN_FULL : waiting ? WireLimits.IDLE_WHILE_WAITING : WireLimits.IDLE;
         if (state == State.CLOSED || quietMicros > idleMicros || lost) {
@@ -270,6 +338,9 @@ final class Connection {
         if (unsure || nowMicros - startMicros < WireLimits.CONNECT_TIMEOUT) {
             return unsure;
         }
+        if (fallbackMicros != 0) {
+            return quietMicros > WireLimits.CONNECT_TIMEOUT;
+        }
         findOwner();
         CallTotals totals = row(nowMicros);
         if (state == State.CONNECTING) {
@@ -290,7 +361,39 @@ final class Connection {
     }
 
     boolean isSilent() {
-        return !conversation.hasSpoken();
+        return !conversation.hasSpoken() || (synBytes > 0 && !heardServer);
+    }
+
+    boolean isWaiting() {
+        return waiting;
+    }
+
+    boolean hasLocalClient() {
+        return table.host.hasAddress(client.address());
+    }
+
+    boolean isHeld() {
+        return hasLocalClient() && table.host.isHeld(client, server);
+    }
+
+    Servers.Server server() {
+        return table.servers.add(server);
+    }
+
+    /** Returns whether it has asked for that. A stranger's probe in another protocol must not make a port costly. */
+    boolean captureWhole(boolean hadTurns, long nowMicros) {
+        if (!hadTurns && !table.rows.isNear(client.address())) {
+            return false;
+        }
+        table.wholePorts.add(server.port(), nowMicros);
+        if (backend != null) {
+            table.wholePorts.add(backend.port(), nowMicros);
+        }
+        return true;
+    }
+
+    void noteEncrypted() {
+        table.wholePorts.noteEncrypted(server.port());
     }
 
     /** Notes which side spoke first. */
@@ -324,10 +427,13 @@ final class Connection {
     }
 
     /** A visitor may send any name to a server of this host. */
+    boolean takesServerName() {
+        return !table.host.hasAddress(server.address()) && table.rows.isNear(client.address());
+    }
+
     void nameServer(String name) {
-        if (table.rows.isNear(client.address()) && !table.host.hasAddress(server.address())) {
-            table.servers.name(server.address(), name);
-            serverName = table.servers.nameOf(server.address());
+        if (takesServerName() && table.servers.rename(server.address(), name)) {
+            serverName = table.servers.useName(server.address());
             row = null;
         }
     }
@@ -336,7 +442,7 @@ final class Connection {
         if (row == null || rowWindow != table.rows.window()) {
             rowWindow = table.rows.window();
             if (serverName.isEmpty() && !table.host.hasAddress(server.address())) {
-                serverName = table.servers.nameOf(server.address());
+                serverName = table.servers.useName(server.address());
             }
             row = table.rows.of(client.address(), presentOwner(nowMicros), server, serverName, backend, nowMicros);
         }

@@ -29,17 +29,22 @@ public final class ConnectionTable {
     final Rows rows;
     final Sites sites = new Sites();
     final PathPatterns patterns = new PathPatterns();
+    final WholePorts wholePorts = new WholePorts();
     final KnownPaths knownPaths = new KnownPaths();
 
     /** How many streams the connections have open. */
     int streams;
 
     private final Lookups lookups;
+    private final EarlierWaits earlierWaits = new EarlierWaits(this);
+    private final Fallbacks fallbacks = new Fallbacks();
     private final Packet packet = new Packet();
     private final Map<Tuple, Path> paths = new HashMap<>();
     private final List<Connection> connections = new ArrayList<>();
     private final FirstPacket[] firstPackets = new FirstPacket[FIRST_PACKETS];
     private int silent;
+    private int waiting;
+    private long namesPeriod;
 
     public ConnectionTable(Host host) {
         this.host = host;
@@ -48,13 +53,23 @@ public final class ConnectionTable {
         lookups = new Lookups(rows, servers);
     }
 
+    public WholePorts wholePorts() {
+        return wholePorts;
+    }
+
+    /** Call it once packets are being captured. */
+    public void findEarlierWaits() {
+        earlierWaits.load();
+    }
+
     /**
-     * @param bytes begins with the IP header, and is not kept
+     * @param bytes is not kept, and the packet's headers in it may be overwritten
+     * @param offset of the IP header
      * @param length of the packet before it was cut
      * @param micros on a monotonic clock
      */
-    public void add(byte[] bytes, int captured, int length, long micros) {
-        if (!packet.parse(bytes, captured, length, micros)) {
+    public void add(byte[] bytes, int offset, int captured, int length, long micros) {
+        if (!packet.parse(bytes, offset, captured, length, micros)) {
             return;
         }
         if (packet.kind == Packet.Kind.TCP) {
@@ -73,6 +88,7 @@ public final class ConnectionTable {
             path = pathOfAnswer();
         }
         if (path == null || (opens && !path.connection().beganWith(packet))) {
+            earlierWaits.end(packet.tuple);
             boolean carriesData = packet.length > 1 && packet.has(Packet.ACK) && !packet.has(Packet.SYN);
             if (!(opens || carriesData) || !hasRoom(opens)) {
                 return;
@@ -137,6 +153,9 @@ public final class ConnectionTable {
         firstPackets[slot] = new FirstPacket(packet.sequence, packet.acknowledged, packet.length, packet.micros, path);
         connections.add(path.connection());
         silent++;
+        if (opens) {
+            fallbacks.add(path.connection());
+        }
         return path;
     }
 
@@ -149,12 +168,30 @@ public final class ConnectionTable {
     /** Adds the rows of the window that ends now. All earlier packets must have been added. Their counts show only once the report has been written and parsed. */
     public void endWindow(long nowMicros, CallReport.Builder report) {
         boolean crowded = 4L * paths.size() > 3L * WireLimits.CONNECTIONS_MAX;
+        boolean crowdedBySilent = 2 * silent > WireLimits.SILENT_CONNECTIONS_MAX;
+        boolean crowdedByWaiting = 2 * waiting > WireLimits.CONNECTIONS_MAX;
         Set<Connection> over = Collections.newSetFromMap(new IdentityHashMap<>());
-        connections.removeIf(connection -> connection.endWindow(nowMicros, crowded) && over.add(connection));
+        connections.removeIf(connection -> connection.endWindow(
+                        nowMicros,
+                        connection.isWaiting()
+                                ? crowded && crowdedByWaiting
+                                : crowded || (crowdedBySilent && connection.isSilent()))
+                && over.add(connection));
         if (!over.isEmpty()) {
             paths.values().removeIf(path -> over.contains(path.connection()));
         }
-        silent = (int) connections.stream().filter(Connection::isSilent).count();
+        silent = 0;
+        waiting = 0;
+        for (Connection connection : connections) {
+            silent += connection.isSilent() ? 1 : 0;
+            waiting += connection.isWaiting() ? 1 : 0;
+        }
+        if (namesPeriod != nowMicros / WireLimits.IDLE) {
+            namesPeriod = nowMicros / WireLimits.IDLE;
+            servers.forgetRequestedNames();
+        }
+        earlierWaits.endWindow(nowMicros);
+        wholePorts.endWindow(nowMicros);
         lookups.endWindow(nowMicros);
         sites.endWindow(nowMicros);
         rows.drainTo(report);

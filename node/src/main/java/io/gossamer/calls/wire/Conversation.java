@@ -47,6 +47,12 @@ final class Conversation implements Turn {
     private boolean afterGap;
     private boolean stream;
     private boolean consumes;
+    private boolean capturesWhole;
+
+    /** Whether the client has ever sent something that needs no answer. */
+    private boolean speaksLast;
+
+    private @Nullable HalfClose halfClose;
     private int bursts;
     private int turns;
 
@@ -63,7 +69,13 @@ final class Conversation implements Turn {
     private final TurnCalls calls = new TurnCalls();
     private String pattern = "";
     private boolean untimed;
+
+    /** Whether the answer may be a ticket, and whether a likely ticket has been passed over. */
     private boolean doubted;
+
+    private boolean passedTicket;
+    private int ticketBytes;
+    private boolean outcomeUnseen;
     private boolean unfinished;
     private boolean unsure;
     private boolean noReply;
@@ -98,6 +110,8 @@ final class Conversation implements Turn {
         pattern = "";
         untimed &= carriesOver;
         doubted = false;
+        passedTicket = false;
+        outcomeUnseen = false;
         unsure = false;
         noReply = false;
         beganMicros = micros;
@@ -139,8 +153,12 @@ final class Conversation implements Turn {
             connection.noteGreeting(false);
         }
         if (begins) {
-            boolean carriesOver =
-                    state == State.ANSWERED && reader != null && reader.pairsReplies() && calls.canKeepOpen();
+            boolean carriesOver = state == State.ANSWERED
+                    && reader != null
+                    && reader.pairsReplies()
+                    && calls.hasOpen()
+                    && calls.isListed();
+            acceptAnswer();
             finish(carriesOver);
             begin(nowMicros, carriesOver);
         }
@@ -164,6 +182,7 @@ final class Conversation implements Turn {
             beganMicros = nowMicros; // the server has had nothing to answer, as during an upload
         } else if (nowMicros - askedMicros >= WireLimits.PAUSE || nowMicros - messageMicros >= WireLimits.SHORT_LIFE) {
             messageMicros = nowMicros;
+            speaksLast = true;
             CallCounts.Builder numbers = row().numbers();
             numbers.setOneWay(numbers.getOneWay() + 1);
         }
@@ -180,6 +199,10 @@ final class Conversation implements Turn {
         boolean greets = state == State.GREETING && nowMicros - beganMicros < WireLimits.SHORT_LIFE;
         justAnswered = (state == State.GREETING || state == State.WAITING || doubted) && answers;
         if (justAnswered) {
+            if (doubted && ticketBytes > 0) {
+                connection.server().ticketBytes = ticketBytes;
+            }
+            passedTicket = false;
             state = State.ANSWERED;
             answeredMicros = nowMicros;
             doubted = false;
@@ -192,6 +215,9 @@ final class Conversation implements Turn {
         afterGap = false;
         if (reader != null) {
             reader.onReply(data, this);
+            if (!capturesWhole && reader.needsWholePackets()) {
+                capturesWhole = connection.captureWhole(turns > 0, nowMicros);
+            }
         }
         if (greets && calls.failures() == 0) {
             connection.noteGreeting(true);
@@ -201,6 +227,9 @@ final class Conversation implements Turn {
     private @Nullable Recogniser recogniser(Segment data, boolean fromClient, boolean first) {
         if (recogniser == null && data.isFirst() && (++bursts <= DETECTIONS || bursts / 2 % DETECTIONS == 0)) {
             recogniser = Recognisers.detect(data, fromClient, first && connection.isNew());
+            if (recogniser != null && recogniser.isOpaque()) {
+                connection.noteEncrypted();
+            }
         } else if (recogniser != null && fromClient && streams == null) {
             recogniser = Recognisers.orTls(recogniser, data);
         }
@@ -208,8 +237,23 @@ final class Conversation implements Turn {
         return recogniser;
     }
 
+    /** The client goes on as if what may have been a ticket was the answer. */
+    private void acceptAnswer() {
+        if ((doubted || passedTicket) && calls.count() > 0) {
+            connection.server().answersAtOnce |= ticketBytes > 0;
+            state = State.ANSWERED;
+        }
+        doubted = false;
+        passedTicket = false;
+    }
+
     /** Bytes were missed, so a call that waits may have been answered. */
     void onGap(boolean inTheNextData) {
+        // The window already says so if the observer has looked away.
+        if (awaitsAnswer() && !unsure && (!isOpaque() || turns > 0) && calls.open() > 0) {
+            row().addUnknown(calls.open());
+        }
+        halfClose = null;
         finish(false);
         turnsAtGap = turns;
         inTransaction = false;
@@ -238,6 +282,29 @@ final class Conversation implements Turn {
         }
     }
 
+    /** Whether the kernel could say that the client waits, although packets were missed. */
+    boolean mayWaitUnseen(boolean recent) {
+        return streams == null && requests == null && (awaitsAnswer() || (recent && alwaysAsks()));
+    }
+
+    private boolean alwaysAsks() {
+        return turns > 0 && !speaksLast && !consumes && !stream;
+    }
+
+    /** Takes the time for which the client has had no answer, by the kernel. Returns whether a call is now known to wait. */
+    boolean confirmWait(long waitMicros, long micros) {
+        nowMicros = micros;
+        boolean same = awaitsAnswer() && waitMicros >= micros - askedMicros;
+        if (!same && (waitMicros == 0 || waitMicros >= LASTING_MICROS)) {
+            finish(false);
+            if (waitMicros > 0 && alwaysAsks()) {
+                begin(micros - waitMicros, false);
+            }
+        }
+        unsure &= !same;
+        return !unsure && awaitsAnswer();
+    }
+
     /** @param crossed whether the server closed before the present request arrived */
     void onClose(boolean byServer, boolean reset, boolean crossed, long micros) {
         nowMicros = micros;
@@ -247,6 +314,13 @@ final class Conversation implements Turn {
         }
         if (requests != null) {
             requests.onClose(byServer, crossed);
+        }
+        if (micros - repliedMicros < WireLimits.GOODBYE && !(byServer && passedTicket)) {
+            acceptAnswer();
+        }
+        if (!byServer && !reset && mayStillListen()) {
+            halfClose = new HalfClose(micros, unfinished ? isStalled() : waited >= WireLimits.GOODBYE);
+            return;
         }
         if (recogniser != null && recogniser.isInHandshake() && !(state == State.WAITING && !byServer)) {
             fail(
@@ -279,9 +353,72 @@ final class Conversation implements Turn {
         finish(false);
     }
 
+    private boolean mayStillListen() {
+        return isPending()
+                && !saidGoodbye
+                && calls.failures() == 0
+                && (recogniser == null || !recogniser.isInHandshake());
+    }
+
+    private boolean isPending() {
+        return unfinished || awaitsAnswer();
+    }
+
+    /** A further FIN or a reset has come. */
+    void onSecondClose(boolean byServer, boolean reset, long micros) {
+        HalfClose half = halfClose;
+        nowMicros = micros;
+        // A client that has given up is yet to reset the connection, in response to the answer.
+        if (half != null && (byServer ? isPending() || !half.seemsGivenUp() : reset)) {
+            endHalfClose(half, byServer, !byServer);
+        }
+    }
+
+    private void endHalfClose(HalfClose half, boolean byServer, boolean reset) {
+        halfClose = null;
+        boolean lost = half.seemsGivenUp() ? isPending() || reset : half.wasHeld() && isPending();
+        if (lost && calls.failures() == 0) {
+            boolean dropped = byServer && half.wasHeld();
+            answeredMicros = half.seemsGivenUp() ? half.micros : nowMicros;
+            state = State.ANSWERED;
+            outcomeUnseen = true;
+            fail(
+                    dropped ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED,
+                    dropped && unfinished ? CallTotals.CUT_OFF : "");
+            turns--; // it has had no answer
+        } else if (awaitsAnswer() && !isOpaque() && calls.open() > 0) {
+            row().addUnknown(calls.open());
+        }
+        finish(false);
+    }
+
+    /** Like {@link #endWindow}, after the connection has begun to close. Returns whether the client may still get its answer. */
+    boolean endClosingWindow(long micros) {
+        HalfClose half = halfClose;
+        if (half == null) {
+            return false;
+        }
+        nowMicros = micros;
+        boolean held = isPending() && connection.isHeld();
+        if (held) {
+            half.markHeld(micros);
+        }
+        if (half.isOver(micros, repliedMicros, isPending(), connection.hasLocalClient())) {
+            endHalfClose(half, false, false);
+            return false;
+        }
+        boolean listens = held || !(half.seemsGivenUp() || isOpaque() || connection.hasLocalClient());
+        if (listens && awaitsAnswer() && !unsure && micros > beganMicros) {
+            row().addWait(calls.operation(), micros - beganMicros);
+            waitClock.add(row(), beganMicros, micros);
+        }
+        return true;
+    }
+
     /** Whether the rest of an answer is overdue. After more than a receive buffer holds, it may be the client that has stopped reading. */
     private boolean isStalled() {
         return unfinished
+                && !untimed
                 && repliedBytes < WireLimits.BUFFERED_BYTES
                 && nowMicros - repliedMicros >= WireLimits.SHORT_LIFE;
     }
@@ -311,7 +448,10 @@ final class Conversation implements Turn {
             long micros = Math.max(0, answeredMicros - askedMicros);
             turns++;
             waitedMicros += micros;
-            int ended = calls.addSuccessesTo(row, keepsOpenCalls) + calls.failures();
+            boolean unseen = outcomeUnseen || unfinished || (doubted && mayBeTicket());
+            int unknown = unseen && !keepsOpenCalls ? calls.open() : 0;
+            row.addUnknown(unknown);
+            int ended = calls.addSuccessesTo(row, keepsOpenCalls || unseen) + calls.failures() + unknown;
             if (!untimed) {
                 row.latency().add(micros, ended);
                 waitClock.add(row, askedMicros, answeredMicros);
@@ -322,12 +462,20 @@ final class Conversation implements Turn {
         unfinished = false;
     }
 
+    private boolean mayBeTicket() {
+        return ticketBytes == 0
+                || !connection.server().answersAtOnce
+                || connection.server().sendsTicketOf(ticketBytes);
+    }
+
     /** Counts a turn that is over, and adds the connection's state to the window. Returns whether a call waits. */
     boolean endWindow(long micros, boolean resending) {
         nowMicros = micros;
-        if (state == State.ANSWERED && !doubted && !unfinished && micros - answeredMicros >= WireLimits.PAUSE) {
+        long quietMicros = micros - (outcomeUnseen ? repliedMicros : answeredMicros);
+        if (state == State.ANSWERED && !doubted && !unfinished && quietMicros >= WireLimits.PAUSE) {
             finish(false);
         }
+        capturesWhole = false;
         boolean streamWaits = streams != null && streams.endWindow(resending);
         streamWaits |= requests != null && requests.endWindow(resending);
         CallTotals row = row();
@@ -399,6 +547,11 @@ final class Conversation implements Turn {
     }
 
     @Override
+    public void renameCall(String operation) {
+        calls.setOperation(operation);
+    }
+
+    @Override
     public void setRoute(String method, Segment data, int pathStart, int pathEnd) {
         String folded = connection.patterns().of(method, data, pathStart, pathEnd);
         String route = connection.route(folded, false, nowMicros);
@@ -420,13 +573,18 @@ final class Conversation implements Turn {
     }
 
     @Override
+    public boolean hasListedCalls() {
+        return calls.isListed();
+    }
+
+    @Override
     public boolean hasOpenCall() {
         return calls.hasOpen();
     }
 
     @Override
     public void skipRemainingCalls() {
-        calls.dropRest();
+        calls.dropOpen();
     }
 
     @Override
@@ -438,6 +596,7 @@ final class Conversation implements Turn {
     @Override
     public void expectNoReply() {
         ignored = true;
+        speaksLast = true;
         if (begins && !calls.isListed()) {
             noReply = true;
             calls.set(false);
@@ -451,12 +610,26 @@ final class Conversation implements Turn {
 
     @Override
     public void setUnfinished(boolean more) {
-        unfinished = more && state == State.ANSWERED;
+        unfinished = more && state == State.ANSWERED && !stream;
     }
 
     @Override
-    public void doubtAnswer() {
-        doubted = justAnswered;
+    public void doubtAnswer(int bytes) {
+        Servers.Server server = connection.server();
+        ticketBytes = bytes;
+        if (!justAnswered || (calls.count() == 0 && !noReply)) {
+            server.ticketBytes = bytes > 0 ? bytes : server.ticketBytes; // nothing has been asked yet
+        } else if (server.sendsTicketOf(bytes) && !server.answersAtOnce) {
+            passedTicket = true;
+            keepWaiting();
+        } else {
+            doubted = true;
+        }
+    }
+
+    @Override
+    public void doubtOutcome() {
+        outcomeUnseen = true;
     }
 
     @Override
@@ -475,6 +648,7 @@ final class Conversation implements Turn {
     @Override
     public void becomeStream() {
         stream = true;
+        unfinished = false;
     }
 
     @Override
@@ -498,6 +672,11 @@ final class Conversation implements Turn {
     public void handOver() {
         recogniser = null;
         bursts = 0;
+    }
+
+    @Override
+    public boolean wantsServerName() {
+        return connection.takesServerName();
     }
 
     @Override

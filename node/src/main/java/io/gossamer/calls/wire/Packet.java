@@ -41,9 +41,15 @@ public final class Packet {
 
     long micros;
 
+    /** The identification of IPv4 or the flow label of IPv6. Address translation leaves it alone. */
+    int mark;
+
+    int hopLimit;
+
     private final Segment all = new Segment();
     private final Segment data = new Segment();
     private byte[] bytes = {};
+    private int offset;
     private int protocol;
     private int end;
     private int dataOffset;
@@ -51,13 +57,14 @@ public final class Packet {
     /**
      * Returns false for anything but a whole header of TCP, UDP or an unreachable destination.
      *
-     * @param packet begins with the IP header
+     * @param start of the IP header
      * @param wireLength its length before it was cut
      */
-    public boolean parse(byte[] packet, int captured, int wireLength, long atMicros) {
+    public boolean parse(byte[] packet, int start, int captured, int wireLength, long atMicros) {
         bytes = packet;
         micros = atMicros;
-        all.set(packet, 0, captured, wireLength, false);
+        offset = start;
+        all.set(packet, start, captured, wireLength, false);
         int at = readIp(0);
         if (at < 0 || at + SHORT_HEADER > captured) {
             return false;
@@ -85,6 +92,8 @@ public final class Packet {
         // A packet of over 64 KiB, which the network card will split, states no length.
         end = stated == 0 ? all.length() : Math.min(all.length(), at + stated + (version == 4 ? 0 : header));
         protocol = all.u8(at + (version == 4 ? 9 : 6));
+        mark = version == 4 ? all.u16(at + 4) : (int) all.u32(at) & 0xf_ffff;
+        hopLimit = all.u8(at + (version == 4 ? 8 : 7));
         if (version == 4) {
             tuple.setAddresses(0, MAPPED | all.u32(at + 12), 0, MAPPED | all.u32(at + 16));
             return (all.u16(at + 6) & 0x1fff) == 0 ? at + header : -1;
@@ -123,8 +132,22 @@ public final class Packet {
     }
 
     Segment data(boolean startsBurst) {
-        return data.set(
-                bytes, dataOffset, Math.max(0, Math.min(length, all.captured() - dataOffset)), length, startsBurst);
+        int captured = Math.max(0, Math.min(length, all.captured() - dataOffset));
+        data.set(bytes, offset + dataOffset, captured, length, startsBurst);
+        if (captured == length || all.captured() < WireLimits.CAPTURED_BYTES) {
+            return data;
+        }
+        return switch (all.captured() % WireLimits.MARK_MODULUS) {
+            case WireLimits.FINAL_MARK -> data.withEnding(Segment.Ending.FINAL);
+            case WireLimits.OTHER_MARK -> data.withEnding(Segment.Ending.OTHER);
+            default -> data;
+        };
+    }
+
+    /** Leaves out the beginning of its data. */
+    void skip(int count) {
+        dataOffset += count;
+        length -= count;
     }
 
     public Endpoint source() {

@@ -21,12 +21,24 @@ final class Servers {
         /** An owner is presumed once this many connections in a row have had it. */
         private static final int AGREEING_OWNERS_MIN = 4;
 
+        private static final int TICKET_VARIATION = 32;
+
         boolean speaksFirst;
+
+        /** The size of a record that it has sent between a handshake and its first answer, or 0. */
+        int ticketBytes;
+
+        /** Whether a client has taken its first record after a handshake for the answer. */
+        boolean answersAtOnce;
 
         private final Map<HostAddress, Long> publicClientsMicros = new HashMap<>(0);
         private CallReport.@Nullable Owner lastOwner;
         private int agreeingOwners;
         private boolean hadOtherOwner;
+
+        boolean sendsTicketOf(int bytes) {
+            return ticketBytes > 0 && Math.abs(bytes - ticketBytes) <= TICKET_VARIATION;
+        }
 
         void noteOwner(CallReport.Owner owner) {
             boolean same = lastOwner != null
@@ -58,6 +70,11 @@ final class Servers {
     private final Map<Endpoint, Server> servers = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<HostAddress, String> names = new LinkedHashMap<>(16, 0.75f, true);
 
+    /** The names that connections have gone to, with the address of the latest. */
+    private final Map<String, HostAddress> used = new LinkedHashMap<>(16, 0.75f, true);
+
+    private final Map<HostAddress, int[]> requestedNames = new LinkedHashMap<>(16, 0.75f, true);
+
     Servers(Host host) {
         this.host = host;
     }
@@ -67,6 +84,11 @@ final class Servers {
         return servers.get(endpoint);
     }
 
+    /** Lets addresses that have had their share of names get others. */
+    void forgetRequestedNames() {
+        requestedNames.clear();
+    }
+
     Server add(Endpoint endpoint) {
         Server server = servers.computeIfAbsent(endpoint, first -> new Server());
         trim(servers);
@@ -74,10 +96,37 @@ final class Servers {
     }
 
     void name(HostAddress address, String name) {
-        if (DnsMessage.isHostName(name)) {
+        // A blocklist answers with a loopback address.
+        if (DnsMessage.isHostName(name) && !host.hasAddress(address)) {
             names.put(address, name.toLowerCase(Locale.ROOT));
             trim(names);
         }
+    }
+
+    /** Takes the name in a client's request. Returns whether it has, which it does for a limited number of them. */
+    boolean rename(HostAddress address, String name) {
+        boolean known = used.containsKey(name.toLowerCase(Locale.ROOT));
+        int[] count = requestedNames.computeIfAbsent(address, first -> new int[1]);
+        trim(requestedNames);
+        if (!DnsMessage.isHostName(name) || (!known && ++count[0] > WireLimits.ADDRESS_NAMES_MAX)) {
+            return false;
+        }
+        name(address, name);
+        return true;
+    }
+
+    /** The address's name for a new connection, which shows that it is that of a server. */
+    String useName(HostAddress address) {
+        String name = nameOf(address);
+        if (!name.isEmpty()) {
+            used.put(name, address);
+            trim(used);
+        }
+        return name;
+    }
+
+    boolean isServerName(String name) {
+        return used.get(name) != null;
     }
 
     String nameOf(HostAddress address) {

@@ -1,5 +1,6 @@
 package io.gossamer.calls.wire;
 
+import io.gossamer.calls.protocol.Vocabulary;
 import io.gossamer.text.Routes;
 import java.util.HashMap;
 import java.util.Map;
@@ -8,6 +9,10 @@ import java.util.Map;
 final class Sites {
     private static final class Site {
         final Routes routes = new Routes(WireLimits.ROUTE_CANDIDATES_MAX);
+
+        /** By route, what may be said of it. */
+        final Map<String, String> names = new HashMap<>();
+
         long usedMicros;
     }
 
@@ -25,7 +30,7 @@ final class Sites {
             sites.put(server, site);
         }
         site.usedMicros = nowMicros;
-        return site.routes.of(pattern, exists);
+        return site.names.computeIfAbsent(site.routes.of(pattern, exists), Vocabulary::route);
     }
 
     void endWindow(long nowMicros) {

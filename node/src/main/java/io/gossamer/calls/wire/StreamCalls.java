@@ -16,6 +16,10 @@ final class StreamCalls implements Streams {
         String pattern = "";
         boolean waits;
         boolean answered;
+
+        /** Its answer has begun, and it is not counted yet. */
+        boolean mayFail;
+
         boolean finished;
         boolean expectsMessage;
 
@@ -24,6 +28,7 @@ final class StreamCalls implements Streams {
 
         long beganMicros;
         long askedMicros;
+        long answeredMicros;
     }
 
     private final Conversation conversation;
@@ -80,6 +85,7 @@ final class StreamCalls implements Streams {
     }
 
     private void begin(Stream stream) {
+        countSuccess(stream);
         waiting++;
         stream.waits = true;
         stream.call = ++calls;
@@ -107,7 +113,7 @@ final class StreamCalls implements Streams {
         Stream stream = open.get(id);
         if (stream != null) {
             stream.finished = true;
-            if (!stream.waits) {
+            if (!stream.waits && !stream.mayFail) {
                 forget(id);
             }
         }
@@ -137,18 +143,25 @@ final class StreamCalls implements Streams {
         Stream stream = open.get(id);
         if (stream != null && stream.waits) {
             answer(stream);
-            end(stream).addSuccesses(route(stream, true), 1);
-            if (stream.finished) {
-                forget(id);
-            }
+            end(stream);
+            stream.mayFail = true;
+            stream.answeredMicros = conversation.nowMicros();
+        }
+    }
+
+    private void countSuccess(Stream stream) {
+        if (stream.mayFail) {
+            stream.mayFail = false;
+            conversation.row().addSuccesses(route(stream, true), 1);
         }
     }
 
     @Override
     public void fail(int id, CallFailures.Kind kind, String code) {
         Stream stream = open.get(id);
-        if (stream != null && stream.waits) {
-            end(stream).addFailures(kind, code, "", route(stream, false), 1);
+        if (stream != null && (stream.waits || stream.mayFail)) {
+            stream.mayFail = false;
+            (stream.waits ? end(stream) : conversation.row()).addFailures(kind, code, "", route(stream, false), 1);
         }
         forget(id);
     }
@@ -157,7 +170,7 @@ final class StreamCalls implements Streams {
     public void abandon(int id) {
         Stream stream = open.get(id);
         // A client does not reset a stream that has ended.
-        if (stream != null && stream.finished && waited(stream) >= WireLimits.GOODBYE) {
+        if (stream != null && stream.waits && stream.finished && waited(stream) >= WireLimits.GOODBYE) {
             fail(id, CallFailures.Kind.ABANDONED, "");
         }
         forget(id);
@@ -167,6 +180,7 @@ final class StreamCalls implements Streams {
     public void forget(int id) {
         Stream stream = open.remove(id);
         if (stream != null) {
+            countSuccess(stream);
             table.streams--;
             waiting -= stream.waits ? 1 : 0;
         }
@@ -188,6 +202,7 @@ final class StreamCalls implements Streams {
     }
 
     void clear() {
+        open.values().forEach(this::countSuccess);
         table.streams -= open.size();
         open.clear();
         waiting = 0;
@@ -195,7 +210,14 @@ final class StreamCalls implements Streams {
 
     void onClose(boolean byServer) {
         for (Stream stream : open.values()) {
-            if (isUnanswered(stream)) {
+            if (stream.mayFail && byServer && stream.finished && stream.call > passed) {
+                stream.mayFail = false;
+                conversation
+                        .row()
+                        .addFailures(CallFailures.Kind.DROPPED, CallTotals.CUT_OFF, "", route(stream, false), 1);
+            } else if (stream.waits && stream.call <= doubted) {
+                conversation.row().addUnknown(1);
+            } else if (isUnanswered(stream)) {
                 end(stream)
                         .addFailures(
                                 byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED,
@@ -209,17 +231,19 @@ final class StreamCalls implements Streams {
     }
 
     /**
-     * Adds the calls that wait to the window, and returns whether there are any. One whose answer was probably not captured counts as a
-     * success, without a latency.
+     * Adds the calls that wait to the window, and returns whether there are any. One whose answer was probably not captured is
+     * unknown.
      */
     boolean endWindow(boolean resending) {
         CallTotals row = conversation.row();
         int sure = 0;
         for (Stream stream : open.values()) {
-            if (stream.waits && wasAnsweredUnseen(stream)) {
+            if (stream.mayFail && conversation.nowMicros() - stream.answeredMicros >= WireLimits.SHORT_LIFE) {
+                countSuccess(stream);
+            } else if (stream.waits && wasAnsweredUnseen(stream)) {
                 answer(stream);
                 conversation.addTurn();
-                row.addSuccesses(route(stream, false), 1);
+                row.addUnknown(1);
             } else if (stream.waits && stream.call > Math.max(doubted, unsure) && waited(stream) > 0) {
                 row.addWait(route(stream, false), conversation.nowMicros() - stream.beganMicros);
                 stream.clock.add(row, stream.askedMicros, conversation.nowMicros());
@@ -228,7 +252,7 @@ final class StreamCalls implements Streams {
         }
         row.numbers().setUnacknowledged(row.numbers().getUnacknowledged() + (resending ? sure : 0));
         table.streams -= open.size();
-        open.values().removeIf(stream -> stream.finished && !stream.waits);
+        open.values().removeIf(stream -> stream.finished && !stream.waits && !stream.mayFail);
         table.streams += open.size();
         return sure > 0;
     }

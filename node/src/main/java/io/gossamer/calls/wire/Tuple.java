@@ -9,6 +9,17 @@ final class Tuple implements Comparable<Tuple> {
     int sourcePort;
     int destinationPort;
 
+    static Tuple of(Endpoint from, Endpoint to) {
+        Tuple tuple = new Tuple();
+        tuple.setAddresses(
+                from.address().high(),
+                from.address().low(),
+                to.address().high(),
+                to.address().low());
+        tuple.setPorts(from.port(), to.port());
+        return tuple;
+    }
+
     void setAddresses(long fromHigh, long fromLow, long toHigh, long toLow) {
         sourceHigh = fromHigh;
         sourceLow = fromLow;

@@ -13,8 +13,11 @@ final class TurnCalls {
     /** A bit for each request that is a call and has not failed. */
     private int succeeding;
 
-    /** The calls of a long pipeline that have no place in the list, and have not failed. */
-    private int unlisted;
+    /** The requests of a long pipeline have no place in the list. They keep a name if it is the same for all. */
+    private String unlistedOperation = "";
+
+    /** Those of them that are steps or have failed. */
+    private int unlistedOthers;
 
     private int calls;
     private int failures;
@@ -22,20 +25,22 @@ final class TurnCalls {
 
     /** Begins a turn, with one nameless call or with the requests that have not been ended. */
     void begin(boolean keepsOpen) {
-        if (keepsOpen) {
+        int unlisted = keepsOpen ? requests - Math.max(size, ended) : 0;
+        if (keepsOpen && ended < size) {
             size -= ended;
             System.arraycopy(operations, ended, operations, 0, size);
             succeeding >>>= ended;
         } else {
             size = 1;
-            operations[0] = "";
+            operations[0] = keepsOpen ? unlistedOperation : "";
             succeeding = 1;
+            unlisted -= keepsOpen ? 1 : 0;
         }
-        requests = size;
+        requests = size + unlisted;
         listed = keepsOpen;
-        calls = Integer.bitCount(succeeding);
+        calls = Integer.bitCount(succeeding) + unlisted;
         ended = 0;
-        unlisted = 0;
+        unlistedOthers = 0;
         failures = 0;
     }
 
@@ -53,10 +58,10 @@ final class TurnCalls {
             ended = 0;
             set(false);
         }
-        requests++;
         calls += isCall ? 1 : 0;
-        if (size == WireLimits.PIPELINE_MAX) {
-            unlisted += isCall ? 1 : 0;
+        if (requests++ > size || size == WireLimits.PIPELINE_MAX) {
+            unlistedOperation = requests == size + 1 || operation.equals(unlistedOperation) ? operation : "";
+            unlistedOthers += isCall ? 0 : 1;
             return;
         }
         if (size == operations.length) {
@@ -83,11 +88,6 @@ final class TurnCalls {
         return ended < requests;
     }
 
-    /** Whether some are open, and all of those are in the list. */
-    boolean canKeepOpen() {
-        return hasOpen() && requests == size;
-    }
-
     void end() {
         ended = Math.min(requests, ended + 1);
     }
@@ -97,44 +97,64 @@ final class TurnCalls {
         return Math.min(ended, size - 1);
     }
 
+    private boolean isAtUnlisted() {
+        return ended >= size && requests > size;
+    }
+
     String operation() {
-        return operations[present()];
+        return isAtUnlisted() ? unlistedOperation : operations[present()];
     }
 
     void setOperation(String operation) {
-        operations[present()] = operation;
+        if (!isAtUnlisted()) {
+            operations[present()] = operation;
+        }
     }
 
     /** Returns the operation that has failed. */
     String fail() {
         failures++;
-        if (ended >= size && unlisted > 0) {
-            unlisted--;
-            return "";
+        if (isAtUnlisted()) {
+            unlistedOthers++;
+        } else {
+            succeeding &= ~(1 << present());
         }
-        succeeding &= ~(1 << present());
         return operation();
     }
 
-    void dropRest() {
-        size = present() + 1;
-        requests = size;
-        succeeding &= -1 >>> (Integer.SIZE - size);
-        unlisted = 0;
+    /** Drops those that have not been ended. */
+    void dropOpen() {
+        succeeding &= ended >= Integer.SIZE ? -1 : (1 << ended) - 1;
+        size = Math.max(1, Math.min(size, ended));
+        ended = Math.max(1, ended);
+        requests = ended;
+    }
+
+    /** How many calls have neither failed nor been ended. */
+    int open() {
+        return successes(requests) - successes(ended);
+    }
+
+    private int successes(int among) {
+        int mask = among >= Integer.SIZE ? -1 : (1 << among) - 1;
+        return Integer.bitCount(succeeding & mask) + unlistedSuccesses(among);
+    }
+
+    private int unlistedSuccesses(int among) {
+        return Math.max(0, among - size - unlistedOthers);
     }
 
     /** Returns how many there were. */
     int addSuccessesTo(CallTotals row, boolean onlyEnded) {
-        int added = unlisted;
-        for (int i = 0; i < (onlyEnded ? ended : size); i++) {
+        int among = onlyEnded ? ended : requests;
+        for (int i = 0; i < Math.min(size, among); i++) {
             if ((succeeding >>> i & 1) != 0) {
                 row.addSuccesses(operations[i], 1);
-                added++;
             }
         }
-        if (unlisted > 0) {
-            row.addSuccesses("", unlisted);
+        if (unlistedSuccesses(among) > 0) {
+            row.addSuccesses(unlistedOperation, unlistedSuccesses(among));
         }
-        return added;
+        return successes(among);
     }
 }

@@ -5,6 +5,29 @@ public final class WireLimits {
     /** Of each packet, with its headers. A status and its reason fit, and copying more slows the applications. */
     public static final int CAPTURED_BYTES = 640;
 
+    /** The same on the {@link WholePorts}, and there of a packet that is too long. */
+    public static final int WHOLE_BYTES = 65_600;
+
+    public static final int LONG_CAPTURED_BYTES = 2_048;
+
+    /**
+     * A filter can tell the observer nothing but a length. So it adds one of these to that of a cut packet, which is otherwise a multiple
+     * of {@link #MARK_MODULUS}, to say {@linkplain io.gossamer.calls.protocol.Segment.Ending how the packet ends}.
+     */
+    public static final int FINAL_MARK = 2;
+
+    public static final int OTHER_MARK = 1;
+    static final int MARK_MODULUS = 64;
+
+    /** Each takes two instructions of the filter. */
+    static final int WHOLE_PORTS_MAX = 64;
+
+    /** The clients whose waits are taken from the kernel at the start. Each is looked up in every window. */
+    static final int EARLIER_WAITS_MAX = 100;
+
+    /** The names of one address that are taken from requests. */
+    static final int ADDRESS_NAMES_MAX = 64;
+
     /** Connections, of which each translated address counts again. */
     public static final int CONNECTIONS_MAX = 20_000;
 
@@ -48,6 +71,15 @@ public final class WireLimits {
     /** The calls of one pipeline that keep their names. They are the bits of an {@code int}. */
     static final int PIPELINE_MAX = Integer.SIZE;
 
+    /** A port's packets are captured whole for this long after a call has needed it. */
+    static final long WHOLE_PORT_IDLE = 3_600_000_000L;
+
+    /** A client that has closed its direction is taken to listen for this long, unless the kernel says that it still does. */
+    static final long HALF_CLOSE = 60_000_000;
+
+    /** The kernel is asked about a connection for this long after its last packet, if later ones may have been missed. */
+    static final long WAIT_SEARCH = 10_000_000;
+
     /** A path becomes a route only by its successes within this time. */
     static final long ROUTE_LEARNING = 600_000_000;
 
@@ -83,7 +115,7 @@ public final class WireLimits {
     /** The same while a call waits on it. A hang sends no packets, and must not seem to end. */
     static final long IDLE_WHILE_WAITING = 86_400_000_000L;
 
-    /** Both while the table is nearly full. */
+    /** That of an idle connection while the table is nearly full. */
     static final long IDLE_WHEN_FULL = 20_000_000;
 
     private WireLimits() {}

@@ -12,8 +12,8 @@ import org.jspecify.annotations.NullMarked;
 final class CallsHelperService {
     /** What a host's owner is told when the helper is turned on. */
     static final String NOTICE = """
-            The helper reads the start of this host's TCP and DNS packets, including those of containers. It stores none of them.
-            Only counts, timings, addresses, server names, routes, status codes and masked error texts leave it.
+            The helper reads this host's TCP and DNS packets, including those of containers. It stores none of them.
+            Only counts, timings, addresses, server names, routes, status codes and known error texts leave it.
             Ports in calls.exclude_ports are never read.""";
 
     static final String ADD_LATER =

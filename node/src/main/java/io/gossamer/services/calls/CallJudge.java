@@ -1,9 +1,11 @@
 package io.gossamer.services.calls;
 
 import io.gossamer.proto.CallBaselines;
+import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;
 import io.gossamer.proto.SocketSample;
+import io.gossamer.topology.Latencies;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,6 +44,8 @@ public final class CallJudge {
     private final BiFunction<String, Double, Double> slowMillis;
     private final BiFunction<String, Double, Double> stalledMillis;
     private final Map<Key, PairBaseline> pairs = new LinkedHashMap<>();
+    private final Map<Key, JobRuns> jobs = new HashMap<>();
+    private long lastMillis;
     private Set<String> running = Set.of();
     private Set<String> frozen = Set.of();
     private Supplier<Map<String, Long>> crashes = Map::of;
@@ -136,6 +140,7 @@ public final class CallJudge {
     /** Forgets the pairs of a caller or a callee. */
     public synchronized void retire(String name) {
         pairs.keySet().removeIf(key -> key.caller().equals(name) || key.callee().equals(name));
+        jobs.keySet().removeIf(key -> key.caller().equals(name) || key.callee().equals(name));
     }
 
     /** One result for each pair that is remembered, also if it had no calls. */
@@ -149,6 +154,11 @@ public final class CallJudge {
                 rows.computeIfAbsent(Key.of(row), first -> new ArrayList<>()).add(row);
             }
         }
+        long gapMillis = window.getAtMillis() - window.getDurationMillis() - lastMillis;
+        if (lastMillis > 0 && gapMillis > window.getDurationMillis()) {
+            pairs.values().forEach(pair -> pair.noteUnwatched(gapMillis));
+        }
+        lastMillis = window.getAtMillis();
         forgetHandedBack(window, rows.keySet());
         pairs.replaceAll((key, pair) -> pair.isCountedAnew(rows.getOrDefault(key, List.of()))
                 ? new PairBaseline(pair.caller, pair.callee())
@@ -169,6 +179,8 @@ public final class CallJudge {
                         displacesOthers(pair))));
         judged.replaceAll((pair, calls) ->
                 pair.isRecoveringUnknown() ? calls.withSuccesses(ofKnownCallers(pair, judged)) : calls);
+        jobs.values().removeIf(job -> lastMillis - job.lastMillis() > CallLimits.JOB_FORGOTTEN_MILLIS);
+        pairs.forEach((key, pair) -> judged.computeIfPresent(pair, (same, calls) -> compareRuns(key, pair, calls)));
         Set<PairBaseline> suspects = new HashSet<>();
         pairs.values().forEach(pair -> explainStop(pair, judged, suspects, window.getAtMillis()));
         pairs.forEach((key, pair) -> pair.learn(
@@ -177,6 +189,20 @@ public final class CallJudge {
                 !awaitsRecovery.test(key.caller()) && !awaitsRecovery.test(key.callee())));
         pairs.values().removeIf(PairBaseline::isForgotten);
         return List.copyOf(judged.values());
+    }
+
+    private JudgedCalls compareRuns(Key key, PairBaseline pair, JudgedCalls calls) {
+        boolean present = !calls.rows().isEmpty();
+        if (present && key.kind() == CallParty.Kind.PROGRAM && jobs.size() < 2 * CallLimits.PAIRS_MAX) {
+            jobs.computeIfAbsent(key, first -> new JobRuns(lastMillis));
+        }
+        JobRuns job = jobs.get(key);
+        CallCounts counts = pair.counts();
+        int hanging = job != null && present ? job.add(counts, lastMillis) : 0;
+        return job != null && job.hasHung()
+                ? calls.asJob(
+                        hanging, hanging > 0 ? Latencies.of(counts.getWaits()).quantileMillis(1) : 0)
+                : calls;
     }
 
     /** A node counts another's calls only while that one's observer is away. When it returns, they have not stopped. */
@@ -271,6 +297,10 @@ public final class CallJudge {
                 : retries.or(() -> crashed.map(
                                 program -> (program.equals(pair.caller.getProgram()) ? "" : program + " ") + CRASHED))
                         .orElse("");
+        if (reason.isEmpty() && pairs.values().stream().anyMatch(other -> hasTakenName(other, pair))) {
+            judged.put(pair, own.withoutStop());
+            return;
+        }
         judged.put(pair, own.with(new JudgedCalls.Stop(stop.lastedMillis(), reason, stop.awaitsWork(), crashed)));
         if (!reason.isEmpty()) {
             pair.successes.markTroubled();
@@ -286,6 +316,16 @@ public final class CallJudge {
                             ? calls
                             : calls.with(new JudgedCalls.Failures(0, other.retries.failure(), "", 0)));
         });
+    }
+
+    /** After a restart, a program that shares its user may be known only by that user. */
+    private static boolean hasTakenName(PairBaseline user, PairBaseline program) {
+        double gained = user.gainedPerSecond(program.successes.dropMillis());
+        return program.caller.getKind() == CallParty.Kind.PROGRAM
+                && user.caller.getKind() == CallParty.Kind.HOST
+                && user.caller.getNode().equals(program.caller.getNode())
+                && user.callee().getName().equals(program.callee().getName())
+                && gained >= (program.successes.usualPerSecond() - program.successes.recentPerSecond()) / 2;
     }
 
     private static String describeRetries(PairBaseline trying) {

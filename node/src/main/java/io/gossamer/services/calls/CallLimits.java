@@ -31,6 +31,9 @@ public final class CallLimits {
 
     static final long FORGOTTEN_MILLIS = Duration.ofHours(2).toMillis();
 
+    /** A daily job is still known at its next run. */
+    static final long JOB_FORGOTTEN_MILLIS = Duration.ofDays(2).toMillis();
+
     /** Health checks and scrapes are rarer than this. */
     public static final double STEADY_PER_SECOND = 0.3;
 

@@ -22,7 +22,9 @@ public final class FailureText {
     }
 
     public static boolean isReply(CallFailures failures) {
-        return failures.getKind() == CallFailures.Kind.ERROR || failures.getKind() == CallFailures.Kind.REJECTED;
+        return failures.getKind() == CallFailures.Kind.ERROR
+                || failures.getKind() == CallFailures.Kind.REJECTED
+                || failures.getKind() == CallFailures.Kind.KIND_UNKNOWN;
     }
 
     /** Completes "CALLEE …", as in "refuses the connections of worker". */

@@ -128,6 +128,28 @@ public record JudgedCalls(
                 caller, callee, rows, watchedShare, habit, succeeded + more, failures, timed, stop, waited);
     }
 
+    /** The same for a job that is judged by its earlier runs. */
+    JudgedCalls asJob(int hanging, double waitMillis) {
+        Habit job = new Habit(
+                true,
+                habit.protocol(),
+                habit.usualPerSecond(),
+                habit.recentPerSecond(),
+                habit.polls(),
+                habit.runningMillis(),
+                habit.queueWrites(),
+                habit.messages());
+        Delays waits = hanging > delays.hanging() || delays.timed() == 0
+                ? new Delays(succeeded + hanging, hanging, hanging, hanging, hanging, false, waitMillis, 0, false)
+                : delays;
+        return new JudgedCalls(caller, callee, rows, watchedShare, job, succeeded, failures, waits, stop, waited);
+    }
+
+    JudgedCalls withoutStop() {
+        return new JudgedCalls(
+                caller, callee, rows, watchedShare, habit, succeeded, failures, delays, Optional.empty(), waited);
+    }
+
     JudgedCalls with(Failures other) {
         return new JudgedCalls(caller, callee, rows, watchedShare, habit, succeeded, other, delays, stop, waited);
     }

@@ -80,6 +80,11 @@ final class PairBaseline {
 
     private double earlierPerSecond;
 
+    /** For how long it was not watched just before. What is lost since then may have been lost for that much longer. */
+    private long unwatchedMillis;
+
+    private long watchedMillis;
+
     private long sinceBadMillis = CallLimits.ADOPTION_MILLIS;
     private long sinceHangMillis = CallLimits.ADOPTION_MILLIS;
     private long sinceSuspectMillis = CallLimits.ADOPTION_MILLIS;
@@ -113,7 +118,15 @@ final class PairBaseline {
         runningMillis = workedMillis + ageMillis;
         runs = new Runs(millis);
         calls = Math.max(calls, CallLimits.ESTABLISHED_CALLS);
+        earlierPerSecond = successes.usualPerSecond();
         resumeOutage(stored, ageMillis);
+        noteUnwatched(ageMillis);
+    }
+
+    /** The daemon or the observer has been away. */
+    void noteUnwatched(long millis) {
+        unwatchedMillis = millis + (watchedMillis <= CallLimits.TOGETHER_MILLIS ? unwatchedMillis : 0);
+        watchedMillis = 0;
     }
 
     private void resumeOutage(CallBaselines.Pair stored, long ageMillis) {
@@ -127,7 +140,6 @@ final class PairBaseline {
         if (stored.getHangingMillis() > 0) {
             sinceBadMillis = 0;
             sinceHangMillis = 0;
-            earlierPerSecond = successes.usualPerSecond();
         }
         stored.getStuckMillisMap().forEach((name, millis) -> failures.stuck.resume(name, millis + ageMillis));
     }
@@ -196,6 +208,11 @@ final class PairBaseline {
         return callee;
     }
 
+    /** Of the present window. */
+    CallCounts counts() {
+        return counts;
+    }
+
     String protocol() {
         return protocol;
     }
@@ -227,7 +244,8 @@ final class PairBaseline {
     void add(List<CallWindow.Pair> own, CallWindow window) {
         long millis = window.getDurationMillis();
         rows = own;
-        counts = sum(own);
+        counts = successes.areLost() && !polls() ? withPresumedWaits(sum(own)) : sum(own);
+        watchedMillis += millis;
         if (!own.isEmpty()) {
             callerNodes = own.stream().map(row -> row.getCaller().getNode()).toList();
         }
@@ -265,10 +283,7 @@ final class PairBaseline {
                 excess, closes.excess(Latencies.count(counts.getLives()), millis, 1), counts.getSucceeded(), millis);
         if (!window.getIncomplete()) {
             successes.add(
-                    counts.getSucceeded(),
-                    millis,
-                    window.getWatchedShare(),
-                    failures.displacing(CallJudge.isKnown(caller)));
+                    notLost(counts), millis, window.getWatchedShare(), failures.displacing(CallJudge.isKnown(caller)));
             queueWrites.add(QueueWrites.count(counts), millis, window.getWatchedShare(), 0);
             failures.addOperations(counts, millis, window.getWatchedShare());
             pushes.add(counts, millis);
@@ -280,6 +295,20 @@ final class PairBaseline {
             earlierPerSecond += (successes.recentPerSecond() - earlierPerSecond)
                     * Math.min(1, (double) millis / CallLimits.TOGETHER_MILLIS);
         }
+    }
+
+    /** A call whose outcome is unknown is no success, but neither has it stopped. */
+    private static int notLost(CallCounts counts) {
+        return counts.getSucceeded() + counts.getUnknown();
+    }
+
+    private static CallCounts withPresumedWaits(CallCounts counts) {
+        if (!counts.hasPresumedWaits()) {
+            return counts;
+        }
+        Latencies waits = Latencies.of(counts.getWaits());
+        waits.add(counts.getPresumedWaits(), 1);
+        return counts.toBuilder().setWaits(waits.toProto()).build();
     }
 
     /** A web client may well change from one lasting connection to many short ones. A consumer or a client of a broker does not. */
@@ -389,7 +418,8 @@ final class PairBaseline {
                         runningMillis,
                         queueWrites(),
                         messages.describe()),
-                counts.getSucceeded() + (asks ? 0 : counts.getOneWay()),
+                // Unknown calls keep the share of failures from being overstated, but alone they show no recovery.
+                (counts.getSucceeded() + failed.count() > 0 ? notLost(counts) : 0) + (asks ? 0 : counts.getOneWay()),
                 failed,
                 delayed,
                 hasStopped() && successes.isConfirmed()
@@ -452,12 +482,18 @@ final class PairBaseline {
     /** Calls beside which others went on succeeding, such as those left over from an earlier outage, did not cause a later loss. */
     private boolean areWaitsOlderThanDrop() {
         long lostMillis = Math.max(successes.dropMillis(), sinceSuccessMillis);
+        lostMillis += unwatchedBefore(lostMillis);
         double olderMillis = 1.25 * lostMillis + 2 * CallLimits.TOGETHER_MILLIS;
         // The last bucket has no end, so its waits may be of any age.
         long older = olderMillis < Latencies.endMillis(Latencies.BUCKETS - 2)
                 ? Latencies.countOver(counts.getWaits(), olderMillis)
                 : 0;
         return older == Latencies.count(counts.getWaits());
+    }
+
+    /** It is 0 unless the loss was there when the watching resumed. */
+    private long unwatchedBefore(long lostMillis) {
+        return watchedMillis - lostMillis <= CallLimits.TOGETHER_MILLIS ? unwatchedMillis : 0;
     }
 
     private static long longWaits(CallCounts counts) {
@@ -495,7 +531,7 @@ final class PairBaseline {
 
     private Optional<Failures> stuckOperation(CallWindow window) {
         return failures.stuck
-                .judge(counts, window.getDurationMillis())
+                .judge(counts, window.getDurationMillis(), this::unwatchedBefore)
                 .filter(stuck ->
                         isStanding() && !window.getIncomplete() && successes.lostShare() < CallLimits.STOPPED_SHARE);
     }
@@ -535,6 +571,11 @@ final class PairBaseline {
                 && sinceBadMillis > 0
                 && sinceBadMillis < CallLimits.QUIET_ADOPTION_MILLIS
                 && successes.recentPerSecond() < CallLimits.STEADY_PER_SECOND;
+    }
+
+    /** The rate of successes that it has gained within this time. */
+    double gainedPerSecond(long millis) {
+        return successes.recentPerSecond() - (workedMillis > millis ? successes.usualPerSecond() : 0);
     }
 
     private boolean isStanding() {
@@ -610,7 +651,7 @@ final class PairBaseline {
 
     private void learn(CallCounts past, long millis) {
         succeededMillis += past.getSucceeded() > 0 ? millis : 0;
-        calls += past.getSucceeded() + past.getOneWay();
+        calls += notLost(past) + past.getOneWay();
         openMillis += past.getOpen() > 0 ? millis : 0;
         pausedMillis += calls > 0 || openMillis > 0 ? millis : 0;
         if (past.getSucceeded() + past.getOneWay() + past.getOpen() > 0) {
@@ -620,7 +661,7 @@ final class PairBaseline {
         learnedMillis = Math.min(CallLimits.MEMORY_MILLIS, learnedMillis + millis);
         polling += (past.getPolling() - polling) * millis / learnedMillis;
         open += (past.getOpen() - open) * millis / learnedMillis;
-        successes.learn(past.getSucceeded(), millis);
+        successes.learn(notLost(past), millis);
         queueWrites.learn(QueueWrites.count(past), millis);
         oneWay.learn(past.getOneWay(), millis);
         closes.learn(Latencies.count(past.getLives()), millis);

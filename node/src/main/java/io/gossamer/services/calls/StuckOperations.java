@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongUnaryOperator;
 import java.util.regex.Pattern;
 
 /** Finds an operation of one pair that hangs while the others work: its successes have stopped, and a call of it has waited since. */
@@ -72,12 +73,17 @@ final class StuckOperations {
                 .sum();
     }
 
-    /** The successes that it lacks in the window count as its failures. */
-    Optional<Failures> judge(CallCounts counts, long millis) {
+    /**
+     * The successes that it lacks in the window count as its failures.
+     *
+     * @param unwatched gives the time before a loss of this age in which it could not have been seen
+     */
+    Optional<Failures> judge(CallCounts counts, long millis, LongUnaryOperator unwatched) {
         stuck.removeIf(name -> stopped(name).isEmpty());
         return counts.getWaitingList().stream()
                 .flatMap(waiting -> stopped(waiting.getOperation())
-                        .filter(successes -> stuck.contains(waiting.getOperation()) || holdsUp(waiting, successes))
+                        .filter(successes ->
+                                stuck.contains(waiting.getOperation()) || holdsUp(waiting, successes, unwatched))
                         .map(successes -> failures(waiting.getOperation(), successes, millis))
                         .stream())
                 .max(Comparator.comparingInt(Failures::count))
@@ -96,9 +102,11 @@ final class StuckOperations {
                         && !operation.endsWith(Routes.OTHER_PATHS));
     }
 
-    private static boolean holdsUp(CallCounts.Waiting waiting, Successes successes) {
+    private static boolean holdsUp(CallCounts.Waiting waiting, Successes successes, LongUnaryOperator unwatched) {
+        long earlierMillis = waiting.getMillis() - successes.dropMillis();
         return waiting.getMillis() >= CallLimits.LONE_WAIT_MILLIS
-                && Math.abs(waiting.getMillis() - successes.dropMillis()) <= CallLimits.TOGETHER_MILLIS;
+                && earlierMillis >= -CallLimits.TOGETHER_MILLIS
+                && earlierMillis <= CallLimits.TOGETHER_MILLIS + unwatched.applyAsLong(successes.dropMillis());
     }
 
     private static Failures failures(String operation, Successes successes, long millis) {

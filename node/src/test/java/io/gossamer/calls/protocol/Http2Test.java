@@ -141,12 +141,12 @@ class Http2Test {
     }
 
     @Test
-    void aCallWithoutAMessageIsRejectedIfItsStatusIsUnknown() {
+    void aCallWithoutAMessageIsNoSuccessIfItsStatusIsUnknown() {
         flow.ask(call(101)).reply(answer(101, MESSAGE));
         flow.ask(call(103)).reply(frame(1, 5, 103, INDEXED));
         flow.ask(frame(1, 5, 105, "\202")).reply(frame(1, 5, 105, INDEXED));
 
-        assertCounts(2, 0, "1 REJECTED a gRPC error");
+        assertCounts(2, 0, "1 KIND_UNKNOWN empty gRPC replies");
     }
 
     @Test
@@ -154,7 +154,8 @@ class Http2Test {
         flow.ask(call(1) + call(3) + call(5)).reply(answer(1, "x".repeat(2_000)) + answer(3, MESSAGE));
         flow.reply(frame(1, 5, 5, "\216")).ask(call(7));
 
-        assertCounts(2, 1, "1 ERROR 500");
+        assertCounts(1, 1, "1 ERROR 500");
+        assertThat(network.counts().getUnknown()).isEqualTo(1);
     }
 
     @Test
@@ -165,7 +166,7 @@ class Http2Test {
         flow.ask(call(5)).reply(frame(1, 5, 5, "\210\300\277"));
         flow.ask(call(7)).reply(frame(1, 5, 7, "\210\300\276"));
 
-        assertCounts(1, 0, "2 ERROR gRPC status UNAVAILABLE", "1 REJECTED a gRPC error");
+        assertCounts(1, 0, "2 ERROR gRPC status UNAVAILABLE", "1 KIND_UNKNOWN empty gRPC replies");
     }
 
     @Test
@@ -185,7 +186,16 @@ class Http2Test {
         flow.ask(call(1)).reply(answer(1, MESSAGE));
         flow.ask(request).reply(frame(1, 5, 3, INDEXED));
 
-        assertCounts(1, 0, "1 REJECTED a gRPC error");
+        assertCounts(1, 0, "1 KIND_UNKNOWN empty gRPC replies");
+    }
+
+    @Test
+    void anAnswerThatIsResetOrCutOffHasFailed() {
+        flow.ask(call(1) + call(3)).reply(frame(1, 4, 1, INDEXED) + frame(0, 0, 1, MESSAGE));
+        flow.reply(frame(1, 4, 3, INDEXED) + frame(0, 0, 3, MESSAGE));
+        flow.reply(frame(3, 0, 1, "\0\0\0\2")).serverCloses();
+
+        assertCounts(0, 0, "1 ERROR reset streams", "1 DROPPED cut off");
     }
 
     @Test

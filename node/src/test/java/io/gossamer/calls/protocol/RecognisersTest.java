@@ -7,6 +7,7 @@ import io.gossamer.calls.wire.Flow;
 import io.gossamer.calls.wire.Network;
 import io.gossamer.proto.CallCounts;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -150,7 +151,9 @@ class RecognisersTest {
         network.flow().open().ask(request).reply(head).after(3_000).clientCloses();
         network.flow().open().ask(request).reply(head + "x".repeat(1_000)).serverCloses();
 
-        assertCounts("{GET /*=2, HEAD /*=1}", "1 DROPPED cut off GET /*", "1 ABANDONED GET /*");
+        network.window();
+        assertCounts("{GET /*=1, HEAD /*=1}", "1 DROPPED cut off GET /*", "1 ABANDONED GET /*");
+        assertThat(network.counts().getUnknown()).as("its client left early").isEqualTo(1);
 
         network.flow().open().ask(request).reply(head).after(3_000);
         assertThat(network.counts().getWaitingList()).singleElement().matches(waiting -> waiting.getMillis() >= 3_000);
@@ -166,8 +169,9 @@ class RecognisersTest {
                 .after(60_000);
         assertCounts("{}");
 
-        download.clientCloses();
-        assertCounts("{GET /*=1}");
+        download.clientResets();
+        assertCounts("{}");
+        assertThat(network.counts().getUnknown()).isEqualTo(1);
     }
 
     @Test
@@ -180,7 +184,7 @@ class RecognisersTest {
                 .ask(exec)
                 .reply("*2\r\n:1\r\n-WRONGTYPE wrong kind of value\r\n");
 
-        assertCounts("{EXEC=1}", "1 REJECTED WRONGTYPE EXEC: WRONGTYPE wrong kind of value");
+        assertCounts("{EXEC=1}", "1 REJECTED WRONGTYPE EXEC");
     }
 
     @Test
@@ -206,12 +210,12 @@ class RecognisersTest {
 
     @ParameterizedTest
     @CsvSource({
-        "53300, sorry, ERROR",
+        "53300, remaining connection slots are reserved, ERROR",
         "57P01, terminating connection, ERROR",
         "57014, canceling statement due to statement timeout, ERROR",
         "57014, canceling statement due to user request, REJECTED",
         "55P03, canceling statement due to lock timeout, ERROR",
-        "XX001, invalid page, ERROR",
+        "XX001, invalid page in block 3 of relation base/5/16384, ERROR",
         "08P01, invalid message format, REJECTED",
         "42501, permission denied for table orders, REJECTED"
     })
@@ -227,11 +231,15 @@ class RecognisersTest {
         flow.ask(run("old") + sync).reply(postgres('2', "") + postgres('C', "DELETE 1\0") + READY);
         flow.ask(postgres('P', "new\0INSERT INTO t\0\0\0") + sync).reply(postgres('1', "") + READY);
         flow.ask(postgres('P', "\0BEGIN\0\0\0") + run("") + run("new") + run("old") + sync)
-                .reply(postgres('C', "BEGIN\0") + postgresError("ERROR", "25006", "read-only") + READY);
+                .reply(postgres('C', "BEGIN\0")
+                        + postgresError("ERROR", "25006", "cannot execute INSERT in a read-only transaction")
+                        + READY);
         flow.ask(postgres('P', "\0SELECT " + "a,".repeat(400) + "b\0\0\0") + run("") + sync)
-                .reply(postgres('1', "") + READY);
+                .reply(postgres('1', "") + postgres('C', "SELECT 0\0") + READY);
 
-        assertCounts("{BEGIN=1, DELETE=1, SELECT=1}", "1 ERROR 25006 INSERT: read-only");
+        assertCounts(
+                "{BEGIN=1, DELETE=1, SELECT=1}",
+                "1 ERROR 25006 INSERT: cannot execute INSERT in a read-only transaction");
     }
 
     @Test
@@ -321,7 +329,7 @@ class RecognisersTest {
     void mysqlNamesPreparedStatementsByTheirTextOrTheirResult() {
         String once = "\0\0\0\0\1\0\0\0";
         flow.ask(mysql(0, "\27\1" + once)).reply(MYSQL_OK);
-        flow.ask(mysql(0, "\27\2" + once)).reply(mysql(1, "\1") + mysql(2, "\3def"));
+        flow.ask(mysql(0, "\27\2" + once)).reply(mysql(1, "\1") + mysql(2, "\3def") + mysql(3, "\376\0\0\2\0\0\0"));
         flow.ask(mysql(0, "\26UPDATE t")).reply(mysql(1, "\0\3\0\0\0\0\0\0\0\0\0\0"));
         flow.ask(mysql(0, "\27\3" + once)).reply(mysqlError(1, 1205, "#HY000Lock wait timeout exceeded"));
         flow.ask(mysql(0, "\31\3\0\0\0"))
@@ -340,7 +348,7 @@ class RecognisersTest {
                 .ask(redis("GET b"));
         flow.reply("-READONLY no\r\n-MOVED 1 10.0.0.3:6379\r\n");
 
-        assertCounts("{GET=3}", "2 ERROR READONLY SET: READONLY no");
+        assertCounts("{GET=3}", "2 ERROR READONLY SET");
     }
 
     @Test
@@ -349,7 +357,7 @@ class RecognisersTest {
 
         CallCounts counts = network.counts();
         assertThat(counts.getSucceeded()).isEqualTo(49);
-        assertThat(failures(counts)).containsExactly("1 ERROR OOM: OOM no");
+        assertThat(failures(counts)).containsExactly("1 ERROR OOM");
     }
 
     @ParameterizedTest
@@ -383,10 +391,189 @@ class RecognisersTest {
                 .reply("250 Hi\r\n");
         flow.ask("AUTH LOGIN\r\n").reply("334 VXNlcg==\r\n").ask("MAIL\r\n").reply("235 Ok\r\n");
         flow.ask("MAIL FROM:<>\r\nRCPT TO:<a>\r\nRCPT TO:<b>\r\nDATA\r\n")
-                .reply("250 Ok\r\n451-Try later\r\n451 Bye\r\n250 Ok\r\n354 Go\r\n");
+                .reply("250 Ok\r\n451-Temporary local problem\r\n451 Bye\r\n250 Ok\r\n354 Go\r\n");
         flow.ask("Subject: x\r\n\r\n").ask("QUIT\r\n.\r\n").reply("250 Ok\r\n");
 
-        assertCounts("{DATA=1, MAIL=1, RCPT=1}", "1 ERROR 451 RCPT: Try later");
+        assertCounts("{DATA=1, MAIL=1, RCPT=1}", "1 ERROR 451 RCPT: Temporary local problem");
+    }
+
+    private static String rows(int bytes) {
+        return postgres('T', "c".repeat(bytes));
+    }
+
+    @Test
+    void anErrorBeyondTheCapturedBytesIsUnknownUntilItsPortIsCapturedWhole() {
+        network.withFilter();
+        String timeout = postgresError("ERROR", "57014", "canceling statement due to statement timeout");
+        for (int i = 0; i < 3; i++) {
+            flow.ask(postgres('Q', "SELECT *\0")).reply(rows(900) + timeout).reply(READY);
+        }
+
+        assertCounts("{}", "2 ERROR 57014 SELECT: canceling statement due to statement timeout");
+        assertThat(network.counts().getUnknown()).isEqualTo(1);
+    }
+
+    @Test
+    void theEndOfALongResultShowsItsSuccess() {
+        flow.ask(postgres('Q', "SELECT 1\0")).reply(postgres('D', "row").repeat(200));
+        flow.reply("ow" + postgres('C', "SELECT 201\0") + READY);
+        network.flow()
+                .ask(mysql(0, "\3SELECT 1"))
+                .reply(mysql(1, "\3row").repeat(200))
+                .reply("ow" + mysql(9, "\376\0\0\2\0"));
+
+        assertCounts("{SELECT=2}");
+    }
+
+    @Test
+    void aResultThatIsCutOffHasFailed() {
+        flow.ask(postgres('Q', "SELECT 1\0")).reply(rows(20)).serverCloses();
+        network.flow()
+                .ask(mysql(0, "\3SELECT 1"))
+                .reply(mysql(1, "\1") + mysql(2, "\3def"))
+                .serverCloses();
+        network.flow().ask(redis("GET a")).reply("$900\r\nab").serverCloses();
+        network.flow()
+                .ask(fastCgi(1, "\0\1\0\0\0\0\0\0"))
+                .reply(fastCgi(6, "Content-type: text/html\r\n\r\n<html>"))
+                .serverCloses();
+
+        assertCounts("{}", "2 DROPPED cut off SELECT", "1 DROPPED cut off GET", "1 DROPPED cut off");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10", "3000"})
+    void aReplyOfHttpIsCompleteWithItsLastByteOrChunk(int bytes) {
+        network.withFilter();
+        String body = "x".repeat(bytes);
+        String chunk = "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n" + Integer.toHexString(bytes) + "\r\n"
+                + body + "\r\n";
+        String sized = "Content-Length: " + (bytes + 1) + "\r\n\r\n" + body;
+        network.flow().ask(get("/")).reply(chunk + "0\r\n\r\n").serverCloses();
+        network.flow().ask(get("/")).reply(chunk).reply("0\r\n").reply("\r\n").serverCloses();
+        network.flow().ask(get("/")).reply(chunk).serverCloses();
+        network.flow().ask(get("/")).reply("HTTP/1.1 200 OK\r\n" + sized + "x").serverCloses();
+        network.flow()
+                .ask(get("/cart"))
+                .reply("HTTP/1.1 200 OK\r\n")
+                .reply(sized)
+                .serverCloses();
+
+        assertCounts("{GET /*=3}", "2 DROPPED cut off GET /*");
+    }
+
+    @Test
+    void anEventStreamNeverEndsAndIsNoHang() {
+        flow.ask(get("/"))
+                .reply("HTTP/1.1 200 OK\r\nContent-Type: text/event-stream\r\nTransfer-Encoding: chunked\r\n\r\n");
+
+        assertCounts("{GET /*=1}");
+    }
+
+    @Test
+    void aCopyWaitsUntilItsDataIsAccepted() {
+        flow.ask(postgres('Q', "COPY t FROM STDIN\0")).reply(postgres('G', "\0\0\0"));
+        flow.ask(postgres('d', "1\n")).ask(postgres('c', ""));
+        assertThat(network.counts().getWaitingList()).singleElement().matches(waiting -> waiting.getOperation()
+                .equals("COPY"));
+
+        flow.reply(postgresError("ERROR", "53200", "out of memory")).reply(READY);
+        assertCounts("{}", "1 ERROR 53200 COPY: out of memory");
+    }
+
+    /** The segments may end anywhere. */
+    @ParameterizedTest
+    @CsvSource({"7", "100", "1448", "60000"})
+    void longPipelinesAreCountedWhole(int segmentBytes) {
+        network.withFilter();
+        String sync = postgres('S', "");
+        String done = postgres('2', "") + postgres('C', "INSERT 0 1\0");
+        flow.ask(redis("PING")).reply("+PONG\r\n");
+        send(flow::ask, redis("SET key value").repeat(1_000), segmentBytes);
+        send(flow::reply, "+OK\r\n".repeat(1_000), segmentBytes);
+        Flow database =
+                network.flow().ask(postgres('P', "a\0INSERT\0\0\0") + sync).reply(postgres('1', "") + READY);
+        send(database::ask, run("a").repeat(3) + sync + run("a").repeat(100) + sync, segmentBytes);
+        database.reply(postgresError("ERROR", "40P01", "deadlock detected") + READY);
+        send(database::reply, done.repeat(100) + READY, segmentBytes);
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getOperationsMap()).containsEntry("SET", 1_000).containsEntry("INSERT", 100);
+        assertThat(counts.getSucceeded()).isEqualTo(1_101);
+        assertThat(counts.getUnknown()).isZero();
+        assertThat(failures(counts)).containsExactly("1 REJECTED 40P01 INSERT: deadlock detected");
+    }
+
+    private static void send(Consumer<String> side, String bytes, int segmentBytes) {
+        for (int at = 0; at < bytes.length(); at += segmentBytes) {
+            side.accept(bytes.substring(at, Math.min(bytes.length(), at + segmentBytes)));
+        }
+    }
+
+    @Test
+    void theHostHeaderNamesAServerUnlessAProxyHasPassedItOn() {
+        flow.open().ask("GET / HTTP/1.1\r\nhost: a.test:7000\r\n\r\n").reply(OK);
+        flow.ask("GET / HTTP/1.1\r\nHost: b.test\r\n\r\n").reply(OK);
+        flow.ask("GET / HTTP/1.1\r\nHost: c.test\r\nX-Forwarded-For: 192.0.2.1\r\n\r\n")
+                .reply(OK);
+
+        assertThat(network.window().getRowsList())
+                .filteredOn(row -> row.getCounts().getSucceeded() > 0)
+                .map(row -> row.getServerName() + " " + row.getCounts().getSucceeded())
+                .containsExactly("a.test 1", "b.test 2");
+    }
+
+    @Test
+    void aProxyHeaderHidesNoHandshake() {
+        flow.open().ask("PROXY TCP4 192.0.2.1 10.0.0.2 1 443\r\n").play(Flow.transcript("tls13-expired"));
+        network.flow().open().ask("\r\n\r\n\0\r\nQUIT\n\40\0\0\0" + get("/")).reply("HTTP/1.1 503 \r\n\r\n");
+
+        assertCounts(
+                "{}",
+                "1 HANDSHAKE certificate expired: the client ends the TLS handshake: certificate expired",
+                "1 ERROR 503 GET /*");
+    }
+
+    /** Of TLS 1.3, with so many bytes of content. */
+    private static String record(int content) {
+        return "\27\3\3" + (char) ((content + 17) >> 8) + (char) ((content + 17) & 0xff) + "x".repeat(content + 17);
+    }
+
+    private Flow shakeHands() {
+        return network.flow()
+                .open()
+                .play(Flow.transcript("tls13-slow").subList(0, 2))
+                .ask(record(52));
+    }
+
+    @Test
+    void aSingleTicketIsNoAnswer() {
+        shakeHands().ask(record(200)).reply(record(250)).after(5_000).clientCloses();
+        assertThat(network.counts().getUnknown())
+                .as("nothing is known of the server yet")
+                .isEqualTo(1);
+
+        shakeHands().ask(record(200)).reply(record(250)).reply(record(900)).clientCloses();
+        Flow hanging = shakeHands().ask(record(200)).reply(record(250));
+        assertThat(network.counts().hasWaits()).isTrue();
+        hanging.clientCloses();
+        assertCounts("{}", "1 ABANDONED");
+        assertThat(network.counts().getSucceeded()).isEqualTo(1);
+    }
+
+    @Test
+    void theControlFramesOfHttp2InsideTlsAreNoCalls() {
+        flow.ask(record(80)).reply(record(300)).ask(record(30)).reply(record(17));
+        flow.reply(record(17)).ask(record(17)).ask(record(13));
+        assertCounts("{}");
+
+        flow.ask(record(13)).reply(record(300));
+        flow.ask(record(80)).reply(record(30)).ask(record(17));
+        CallCounts counts = network.counts();
+        assertThat(counts.getSucceeded())
+                .as("with a request as short as a control frame")
+                .isEqualTo(2);
+        assertThat(counts.hasWaits()).as("a ping is no answer").isTrue();
     }
 
     @Test
@@ -397,24 +584,5 @@ class RecognisersTest {
                 .serverCloses();
 
         assertCounts("{}", "1 HANDSHAKE handshake failure: the server ends the TLS handshake: handshake failure");
-    }
-
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '^', textBlock = """
-            Duplicate entry 'o'brien' for key 'users.name'       | false | Duplicate entry '…' for key 'users.name'
-            Duplicate entry 'a' for key 'alice                   | true  | Duplicate entry '…'
-            syntax error at or near "a" alice "b"                | false | syntax error at or near "…"
-            Table 'shop.orders' doesn't exist                    | false | Table 'shop.orders' doesn't exist
-            role "alice@example.com" does not exist              | false | role "…" does not exist
-            could not extend file "base/5/16384": No space left  | false | could not extend file "base/5/16384": No space left
-            Bad value: 'x' for column `shop`.`t`.`n` at row 1    | false | Bad value: '…' for column `shop`.`t`.`n` at row 1
-            Key (name)=(alice smith) exists                      | false | Key (name)=…
-            no alice@example.com, 41111111, a1b2c3 or 10.1.2.3   | false | no …, …, … or …
-            Mailbox full for alice                               | true  | Mailbox full for …
-            Relation »alice« fehlt                               | false | Relation
-            login failed, password: hunter                       | false | login failed, password: REDACTED
-            """)
-    void valuesAreRemovedFromAText(String message, boolean cut, String masked) {
-        assertThat(ErrorText.mask(message, cut)).isEqualTo(masked);
     }
 }

@@ -32,9 +32,9 @@ class TranscriptsTest {
             grpc-etcd-ok        | http2      | 1  | {rpc /*=1}
             fastcgi-ok          | fastcgi    | 1  | {GET /*=1}
             postgresql-prepared | postgresql | 3  | {SELECT=3}
-            postgresql-copy     | postgresql | 5  | {COPY=2, CREATE=1, DO=1, SELECT=1}
+            postgresql-copy     | postgresql | 5  | {COPY=2, CREATE=1, DO=1}
             postgresql-tls      | tls        | 5  | {}
-            mysql-rows          | mysql      | 3  | {SELECT=2, UPDATE=1}
+            mysql-rows          | mysql      | 3  | {SELECT=1, UPDATE=1}
             mysql-tls           | tls        | 3  | {}
             redis-pipeline      | redis      | 8  | {SET=8}
             redis-subscribe     | redis      | 1  | {SUBSCRIBE=1}
@@ -47,7 +47,11 @@ class TranscriptsTest {
         assertThat(failures(counts)).isEmpty();
         assertThat(counts.getProtocol()).isEqualTo(protocol);
         assertThat(new TreeMap<>(counts.getOperationsMap())).hasToString(operations);
-        assertThat(counts.getSucceeded()).isEqualTo(calls);
+        // The recordings have only the beginning of each packet, which hides the end of one long result in each of
+        // these.
+        int unknown = List.of("postgresql-copy", "mysql-rows").contains(name) ? 1 : 0;
+        assertThat(counts.getUnknown()).isEqualTo(unknown);
+        assertThat(counts.getSucceeded()).isEqualTo(calls - unknown);
     }
 
     @ParameterizedTest
@@ -91,7 +95,11 @@ class TranscriptsTest {
                         postgresql('Q', "COMMIT\0"),
                         postgresql('Z', "I")),
                 Arguments.of(mysql(0, "\3UPDATE t SET n = 1"), mysql(1, "\0\374\2\2\0\1\0\0\0"), commit, free),
-                Arguments.of(mysql(0, "\3SELECT * FROM t"), mysql(1, "\1") + mysql(2, "\376\0\0\1\0"), commit, free),
+                Arguments.of(
+                        mysql(0, "\3SELECT * FROM t"),
+                        mysql(1, "\1") + mysql(2, "\376\0\0\1\0").repeat(2),
+                        commit,
+                        free),
                 Arguments.of(mysql(0, "\3LOCK TABLES t WRITE"), free, mysql(0, "\3UNLOCK TABLES"), free));
     }
 
@@ -183,7 +191,7 @@ class TranscriptsTest {
 
         assertThat(failures(network.counts()))
                 .containsExactly(
-                        "3 REJECTED a gRPC error rpc /*",
+                        "3 KIND_UNKNOWN empty gRPC replies rpc /*",
                         "1 ERROR gRPC status INTERNAL rpc /*",
                         "1 REJECTED gRPC status NOT_FOUND rpc /*");
     }
@@ -206,14 +214,15 @@ class TranscriptsTest {
         CallCounts counts = replay("postgresql-errors");
 
         // The last query's error lies beyond the captured bytes.
-        assertThat(new TreeMap<>(counts.getOperationsMap())).hasToString("{CREATE=1, INSERT=1, SELECT=1, SET=1}");
+        assertThat(new TreeMap<>(counts.getOperationsMap())).hasToString("{CREATE=1, INSERT=1, SET=1}");
+        assertThat(counts.getUnknown()).isEqualTo(1);
         assertThat(failures(counts))
                 .containsExactly(
                         "1 ERROR 25006 CREATE: cannot execute CREATE TABLE in a read-only transaction",
                         "1 REJECTED 22012 SELECT: division by zero",
                         "1 REJECTED 22P02 SELECT: invalid input syntax for type integer",
                         "1 REJECTED 23505 INSERT: duplicate key value violates unique constraint \"users_pkey\"",
-                        "1 REJECTED 42703 SELECT: column \"nope\" does not exist");
+                        "1 REJECTED 42703 SELECT: column \"…\" does not exist");
     }
 
     @Test
@@ -224,10 +233,9 @@ class TranscriptsTest {
         assertThat(failures(counts))
                 .containsExactly(
                         "1 ERROR 1792 INSERT: Cannot execute statement in a READ ONLY transaction",
-                        "1 REJECTED 1054 SELECT: Unknown column 'nope' in '…'",
+                        "1 REJECTED 1054 SELECT: Unknown column '…' in '…'",
                         "1 REJECTED 1062 INSERT: Duplicate entry '…' for key 'PRIMARY'",
-                        "1 REJECTED 1064 EXECUTE: You have an error in your SQL syntax; check the manual that corresponds to your"
-                                + " MariaDB server version for the right syntax to use near '…' at line 1",
+                        "1 REJECTED 1064 EXECUTE: You have an error in your SQL syntax",
                         "1 REJECTED 1242 SELECT: Subquery returns more than 1 row");
     }
 
@@ -240,7 +248,7 @@ class TranscriptsTest {
         assertThat(counts.getLatency().getSumMicros()).as("without BLPOP").isLessThan(5_000);
         assertThat(failures(counts))
                 .containsExactly(
-                        "1 ERROR OOM SET: OOM command not allowed when used memory > '…'.",
+                        "1 ERROR OOM SET: OOM command not allowed when used memory > 'maxmemory'.",
                         "1 REJECTED ERR: ERR unknown command '…'",
                         "1 REJECTED WRONGTYPE LPUSH: WRONGTYPE Operation against a key holding the wrong kind of value");
     }

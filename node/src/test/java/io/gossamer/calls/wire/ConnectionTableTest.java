@@ -8,9 +8,11 @@ import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallReport;
 import io.gossamer.topology.Latencies;
 import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The generic layer, on a protocol that nothing recognises. */
 class ConnectionTableTest {
@@ -321,9 +323,154 @@ class ConnectionTableTest {
         answer("10.0.0.54", 0);
 
         CallReport report = network.window();
-        assertThat(failures(report.getRows(0).getCounts())).containsExactly(failure);
-        assertThat(report.getRows(1).getServer()).isEqualTo("10.0.0.54");
-        assertThat(report.getRows(1).getCounts().getSucceeded()).isEqualTo(1);
+        assertThat(report.getRowsList())
+                .map(row -> row.getServer() + " " + row.getCounts().getSucceeded() + " " + failures(row.getCounts()))
+                .containsExactlyInAnyOrder("10.0.0.53 0 [" + failure + "]", "10.0.0.54 1 []");
+    }
+
+    @Test
+    void aDeadNameServerGetsNoCreditForTheAnswerOfALiveOne() {
+        query("10.0.0.53");
+        query("10.0.0.54");
+        answer("10.0.0.54", 0);
+
+        assertThat(network.window().getRowsList())
+                .map(CallReport.Row::getServer)
+                .containsExactly("10.0.0.54");
+        assertThat(failures(onlyRow().getCounts())).containsExactly("1 UNREACHABLE db.test");
+    }
+
+    @Test
+    void aQueryThatIsTranslatedCountsOnce() {
+        query("10.0.0.53");
+        byte[] forwarded = Network.udp(end("10.0.0.1", 50_000), end("172.17.0.2", 53), Network.dns(7, "db.test", -1));
+        forwarded[8]--;
+        network.send(forwarded, 0);
+        answer("172.17.0.2", 0);
+        answer("10.0.0.53", 0);
+        network.window();
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getSucceeded()).isEqualTo(1);
+        assertThat(failures(counts)).isEmpty();
+    }
+
+    @Test
+    void aNameIsGivenWholeOnlyOnceSomebodyHasConnectedToIt() {
+        for (int id = 0; id < 2; id++) {
+            Endpoint client = end("10.0.0.1", 50_000);
+            Endpoint resolver = end("10.0.0.53", 53);
+            network.send(Network.udp(client, resolver, Network.dns(id, "kasse.shop.example.com", -1)), 0);
+            network.send(Network.udp(resolver, client, Network.dns(id, "kasse.shop.example.com", 0)), 0);
+            network.flow().open();
+        }
+
+        assertThat(network.counts().getOperationsMap())
+                .containsOnlyKeys("*.shop.example.com", "kasse.shop.example.com");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true, 0", "true, false, 1", "false, true, 0"})
+    void aFallbackToTheOtherFamilyIsOneAttempt(boolean refused, boolean works, int failed) {
+        Flow first = network.flow(end("fd00::1", 40_000), end("fd00::2", 7_000)).syn();
+        Flow second = network.flow();
+        if (refused) {
+            first.serverResets();
+        } else {
+            network.pass(250);
+        }
+        if (works) {
+            call(second.open());
+        } else {
+            second.syn().serverResets();
+        }
+        network.window();
+
+        CallCounts counts = network.counts();
+        assertThat(failures(counts)).isEqualTo(failed == 0 ? List.of() : List.of("1 REFUSED"));
+        assertThat(counts.hasWaits()).isFalse();
+    }
+
+    @Test
+    void aRefusalIsNotExcusedByALaterConnectOrOneToAnotherPort() {
+        network.flow(end("fd00::1", 40_000), end("fd00::2", 7_001)).syn().serverResets();
+        network.flow().open();
+        network.flow(end("fd00::1", 40_001), end("fd00::2", 7_000))
+                .syn()
+                .serverResets()
+                .after(500);
+        network.flow().open();
+
+        assertThat(failures(network.counts())).containsExactly("2 REFUSED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theDataOfASynIsARequest(boolean accepted) {
+        Flow flow = network.flow().send(true, Packet.SYN, "question", 8);
+        flow.clientNext -= accepted ? 0 : 8;
+        flow.send(false, Packet.SYN | Packet.ACK, "", 0);
+        (accepted ? flow : flow.ask("question")).reply("answer").serverCloses();
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getSucceeded()).isEqualTo(1);
+        assertThat(counts.getOpened()).isEqualTo(1);
+        assertThat(failures(counts)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500})
+    void aClientThatHasClosedItsHalfWaitsForAsLongAsItHasItsSocket(int pauseMillis) {
+        network.holdsSockets = true;
+        Flow flow = network.flow().open().ask("question").after(pauseMillis).clientCloses();
+        network.pass(90_000);
+        assertThat(Latencies.count(network.counts().getWaits())).isEqualTo(1);
+
+        flow.reply("answer").serverCloses();
+        CallCounts counts = network.counts();
+        assertThat(counts.getSucceeded()).isEqualTo(1);
+        assertThat(failures(counts)).isEmpty();
+    }
+
+    @Test
+    void anAnswerThatTheClientResetsCameTooLate() {
+        network.flow()
+                .open()
+                .ask("question")
+                .after(500)
+                .clientCloses()
+                .after(300)
+                .reply("answer")
+                .clientResets();
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getSucceeded()).isZero();
+        assertThat(failures(counts)).containsExactly("1 ABANDONED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theKernelShowsAHangWhilePacketsAreMissed(boolean requestWasSeen) {
+        Flow flow = call(call(network.flow().open())).after(2_000);
+        network.beginWaits();
+        if (requestWasSeen) {
+            flow.ask("question");
+        }
+        network.table.doubtWaits();
+
+        assertThat(Latencies.countOver(network.counts().getWaits(), 1_900)).isEqualTo(1);
+    }
+
+    @Test
+    void aWaitFromBeforeTheStartIsPresumedUntilItsConnectionSpeaks() {
+        network.beginWaits();
+        network.table.findEarlierWaits();
+
+        CallCounts counts = network.counts();
+        assertThat(Latencies.count(counts.getPresumedWaits())).isEqualTo(1);
+        assertThat(counts.hasWaits()).isFalse();
+        network.flow().reply("answer");
+        assertThat(network.counts().hasPresumedWaits()).isFalse();
     }
 
     private byte[] query(String server) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.core.os.sockets.HostAddress;
+import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallReport;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +74,23 @@ class FloodTest {
         assertThat(report.getRowsCount()).isEqualTo(WireLimits.PUBLIC_CLIENTS_MAX + 1);
         assertThat(succeeded(report)).isEqualTo(WireLimits.CONNECTIONS_MAX);
         assertThat(report.getIncomplete()).isTrue();
+    }
+
+    @Test
+    void idleConnectionsMakeRoomButAHangDoesNot() {
+        network.flow().open().ask("question");
+        for (int i = 0; i < 16_000; i++) {
+            network.flow(near(i, 40_000), end("10.0.0.1", 443))
+                    .open()
+                    .ask("question")
+                    .reply("answer");
+        }
+        network.window();
+        network.pass(30_000);
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getOpen()).isEqualTo(1);
+        assertThat(counts.hasWaits()).isTrue();
     }
 
     /** Requests of HTTP/2. */

@@ -96,6 +96,10 @@ public final class Flow {
         return send(false, Packet.FIN | Packet.ACK, "", 0);
     }
 
+    public Flow clientResets() {
+        return send(true, Packet.RST, "", 0);
+    }
+
     public Flow serverResets() {
         return send(false, Packet.RST | Packet.ACK, "", 0);
     }

@@ -45,13 +45,38 @@ public final class Network {
         public CallReport.@Nullable Owner ownerOf(Endpoint client, Endpoint server) {
             return null;
         }
+
+        @Override
+        public boolean isHeld(Endpoint client, Endpoint server) {
+            return holdsSockets;
+        }
+
+        @Override
+        public long waitMillis(Endpoint client, Endpoint server) {
+            return waitingSinceMicros == 0 ? 0 : (micros - waitingSinceMicros) / 1_000;
+        }
+
+        @Override
+        public List<Wait> waits() {
+            return List.of(new Wait(
+                    end("10.0.0.1", 40_000), end("10.0.0.2", 7_000), CallReport.Owner.getDefaultInstance(), 1));
+        }
     });
+
+    /** What the kernel says of all sockets. */
+    boolean holdsSockets;
+
+    private long waitingSinceMicros;
+
+    /** Whether packets are cut as the filter does it. Otherwise all are cut alike, as those of the transcripts are. */
+    private boolean filters;
 
     /** If it is set, packets go here and not to the table. */
     @Nullable
     List<Frame> held;
 
     private final List<CallReport> reports = new ArrayList<>();
+    private final byte[] buffer = new byte[WireLimits.WHOLE_BYTES];
     private long micros = 1_000_000;
     private int flows;
 
@@ -74,6 +99,30 @@ public final class Network {
         return new Flow(this, client, server, flows % 2 == 1 ? Integer.MAX_VALUE - 20 * flows : flows * 0x9e37_79b9);
     }
 
+    public Network withFilter() {
+        filters = true;
+        return this;
+    }
+
+    /** From now on, the kernel says that all clients wait. */
+    void beginWaits() {
+        waitingSinceMicros = micros;
+    }
+
+    private int capturedBytes(byte[] packet) {
+        Packet parsed = new Packet();
+        if (!filters || !parsed.parse(packet, 0, packet.length, packet.length, 0)) {
+            return WireLimits.CAPTURED_BYTES;
+        }
+        List<Integer> ports = table.wholePorts().list();
+        if (ports.contains(parsed.tuple.sourcePort) || ports.contains(parsed.tuple.destinationPort)) {
+            return WireLimits.WHOLE_BYTES;
+        }
+        String text = new String(packet, StandardCharsets.ISO_8859_1);
+        boolean ends = text.endsWith("\r\n\r\n") || text.startsWith("\1\3\0\1\0\10\0\0", text.length() - 16);
+        return WireLimits.CAPTURED_BYTES + (ends ? WireLimits.FINAL_MARK : WireLimits.OTHER_MARK);
+    }
+
     public void pass(long millis) {
         passMicros(1_000 * millis);
     }
@@ -85,7 +134,7 @@ public final class Network {
     /** @param missing how many bytes at the end were sent, but are not given */
     void send(byte[] packet, int missing) {
         Frame frame = new Frame(
-                Arrays.copyOf(packet, Math.min(packet.length, WireLimits.CAPTURED_BYTES)),
+                Arrays.copyOf(packet, Math.min(packet.length, capturedBytes(packet))),
                 packet.length + missing,
                 micros++);
         if (held == null) {
@@ -96,7 +145,9 @@ public final class Network {
     }
 
     void add(Frame frame) {
-        table.add(frame.bytes(), frame.bytes().length, frame.length(), frame.micros());
+        // The table may overwrite the headers.
+        System.arraycopy(frame.bytes(), 0, buffer, 0, frame.bytes().length);
+        table.add(buffer, 0, frame.bytes().length, frame.length(), frame.micros());
     }
 
     static byte[] ip(Endpoint from, Endpoint to, int protocol, byte[] payload, int missing) {

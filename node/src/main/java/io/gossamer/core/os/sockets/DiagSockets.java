@@ -93,6 +93,17 @@ public final class DiagSockets implements TcpSocket.Source, AutoCloseable {
     /** Looks up one connection, which costs the kernel no walk through its tables. It may give the listener at the local end instead. */
     public Optional<TcpSocket> find(HostAddress local, int localPort, HostAddress remote, int remotePort)
             throws IOException {
+        return find(local, localPort, remote, remotePort, 0);
+    }
+
+    /** The same with what the connection is waiting for. */
+    public Optional<TcpSocket> findWithProgress(HostAddress local, int localPort, HostAddress remote, int remotePort)
+            throws IOException {
+        return find(local, localPort, remote, remotePort, 1 << (INET_DIAG_INFO - 1));
+    }
+
+    private Optional<TcpSocket> find(
+            HostAddress local, int localPort, HostAddress remote, int remotePort, int extensions) throws IOException {
         if (socket == null) {
             socket = DiagSocket.open();
         }
@@ -104,6 +115,7 @@ public final class DiagSockets implements TcpSocket.Source, AutoCloseable {
                 .putShort(6, SINGLE_REQUEST)
                 .put(HEADER, own.length == 4 ? AF_INET : AF_INET6)
                 .put(HEADER + 1, IPPROTO_TCP)
+                .put(HEADER + 2, (byte) extensions)
                 .put(HEADER + 12, own)
                 .put(HEADER + 28, remote.toInetAddress().getAddress())
                 .putLong(HEADER + 48, NO_COOKIE);
