@@ -6,6 +6,7 @@ import { Severity, alertTitle, levelOf, summaryOf } from "./incidents/summary.js
 import { onKeys } from "./keys.js";
 import { alerts, alertsAge, refresh, silences } from "./live.js";
 import { may } from "./login.js";
+import { MaintenanceButton, MaintenanceNotice, maintenanceScope } from "./maintenance.js";
 import { ACTIONS, Card, Empty, Filter, Heading, Refusal, SHAPES, Table, When, number, optional, wrapping } from "./parts.js";
 import { alertTo, href } from "./route.js";
 import { Term } from "./terms.js";
@@ -61,11 +62,12 @@ export function AlertsView({ query }) {
   const active = (/** @type {string} */ state) => all.filter((alert) => alert.state === state && !alert.silenced && !alert.inhibited).length;
   const note = `${active("FIRING")} firing, ${active("PENDING")} pending` + (alertsAge.value > 5 ? `; this host's copy is ${span(alertsAge.value)} old` : "");
   const rows = list.slice(0, ROWS_MAX).map((alert, at) => ({ key: alert.id, class: at === cursor ? "chosen" : "", "data-alert": alert.id, "data-state": alert.state, cells: [
-    alert.state === "FIRING" ? html`<${Severity} severity=${alert.severity} />`
+    alert.recovering ? html`<span class="badge">recovering</span>` : alert.state === "FIRING" ? html`<${Severity} severity=${alert.severity} />`
       : html`<span class=${alert.resolvedAt ? "tag ok" : "badge"}>${alert.resolvedAt ? "resolved" : html`<${Term} name="pending" />`}</span>`,
     html`<a class="about" href=${alertTo(alert.id)}><b>${alert.subject}</b></a> <span class="soft">${alert.rule}</span>${notesOf(alert)}`,
     summaryOf(alert), clock(changedAt(alert))] }));
-  return html`<${Heading} title="Alerts" note=${note}><${Filter} label="Filter alerts" query=${query} /><//>
+  return html`<${Heading} title="Alerts" note=${note}><${Filter} label="Filter alerts" query=${query} /><${MaintenanceButton} /><//>
+    <${MaintenanceNotice} />
     ${rows.length ? html`<${Card}><${Table} label="Alerts" rows=${rows} columns=${["State", wrapping("Alert"), wrapping("Summary", "optional"), number("Since")]} />
         ${list.length > ROWS_MAX && html`<p class="soft small">The first ${ROWS_MAX} of ${list.length}. Use the filter to find others.</p>`}<//>`
       : html`<${Empty} title=${words ? "No alert matches" : "No alerts in this time range"}>Hosts, links, services and <a href=${href("targets")}>targets</a> are watched by built-in rules.<//>`}
@@ -77,7 +79,7 @@ function Silences({ list }) {
   const [failure, setFailure] = useState(null);
   const end = (/** @type {string} */ id) => post("expire-silence", { id }).then(() => refresh(), setFailure);
   const rows = list.map((one) => ({ key: one.id, cells: [
-    (one.expressions.length ? one.expressions : Object.entries(one.matchers).map((pair) => pair.join("="))).join(", "),
+    maintenanceScope(one) ? "Maintenance of " + maintenanceScope(one) : (one.expressions.length ? one.expressions : Object.entries(one.matchers).map((pair) => pair.join("="))).join(", "),
     one.createdBy + (one.comment && ": " + one.comment), clock(one.startsAt), clock(one.endsAt),
     may("operator") && html`<button onClick=${() => end(one.id)}>End silence</button>`] }));
   return html`<${Card} title="Silences" id="silences"><${Refusal} failure=${failure} />

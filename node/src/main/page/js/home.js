@@ -7,6 +7,7 @@ import { involvementOf } from "./incidents/involvement.js";
 import { IncidentRow, alertTitle, judge, lasted, titleOf } from "./incidents/summary.js";
 import { lossOf } from "./link-charts.js";
 import { overview } from "./live.js";
+import { MaintenanceNotice } from "./maintenance.js";
 import { Card, Prose, SHAPES, State } from "./parts.js";
 import { alertTo, href, linkTo, nodeTo } from "./route.js";
 import { Term } from "./terms.js";
@@ -38,6 +39,7 @@ export default function Home({ query }) {
   return html`<${Verdict} reply=${reply} coverage=${coverage} />
     ${incidents.map((entry) => html`<${IncidentRow} key=${entry.incident.id} entry=${entry} />`)}
     ${reply.incidentsOpen > incidents.length && html`<p><a href=${href("incidents")}>${count(reply.incidentsOpen - incidents.length, "more incident")}</a></p>`}
+    <${MaintenanceNotice} />
     <${Advice} reply=${reply} />
     <div class="health">
       <${Services} result=${stats} services=${services} servers=${coverage.data} /><${Targets} /><${Hosts} reply=${reply} /><${Network} reply=${reply} />
@@ -54,10 +56,11 @@ export default function Home({ query }) {
 /** @param {{reply: any, coverage: {data: any, failure: any}}} props */
 function Verdict({ reply, coverage }) {
   const { level, title } = judge(reply, coverage.failure ? null : coverage.data);
-  const { members, raft, alertsFiring, alertsPending } = reply.status;
+  const { members, raft, alertsPending, alertsRecovering } = reply.status;
+  const alertsFiring = reply.status.alertsFiring - alertsRecovering;
   return html`<section class="verdict" id="verdict" data-level=${level}>
     <h1 aria-live="polite"><span class=${level} aria-hidden="true">${SHAPES[level]}</span> ${title}</h1>
-    <p class="soft">${alertsFiring ? count(alertsFiring, "alert") : "No alert"} firing${alertsPending > 0 && `, ${alertsPending} pending`} · hosts: ${members.alive}/${members.total} alive ·${" "}
+    <p class="soft">${alertsFiring ? count(alertsFiring, "alert") : "No alert"} firing${alertsRecovering > 0 && `, ${alertsRecovering} recovering`}${alertsPending > 0 && `, ${alertsPending} pending`} · hosts: ${members.alive}/${members.total} alive ·${" "}
       ${raft.leader ? html`<${Term} name="leader" /> ${raft.leader.name}` : html`no <${Term} name="leader" />`}
       ${raft.voters > 0 && html` · ${raft.votersAlive}/${raft.voters} <${Term} name="voter">voters<//>`}</p>
     <p class="soft" id="coverage"><${Measured} ...${coverage} /></p>

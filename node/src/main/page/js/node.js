@@ -10,6 +10,7 @@ import { HostCharts } from "./host-charts.js";
 import { onKeys } from "./keys.js";
 import { currentMeasures, lossOf } from "./link-charts.js";
 import { alerts, memberIndex, members } from "./live.js";
+import { MaintenanceButton, MaintenanceNotice } from "./maintenance.js";
 import { Card, Empty, Facts, Filter, Heading, Refusal, State, Table, When, number, optional } from "./parts.js";
 import { Programs } from "./programs.js";
 import { go, href, linkTo, nodeTo } from "./route.js";
@@ -67,7 +68,8 @@ export function NodeView({ args: [name], query }) {
   const isOwn = (/** @type {any} */ { labels }) => [labels.node, labels.from, labels.to].includes(host.name);
   const related = html`<${RelatedAlerts} only=${isOwn} />`, urgent = alerts.value.some((/** @type {any} */ alert) => alert.state === "FIRING" && isOwn(alert));
   return html`<${Heading} title=${host.name} note=${html`<${State} name=${host.state} /> for ${span(host.stateAgeSeconds)} · ${[host.zone, host.address].filter(Boolean).join(" · ")} · <${Role} host=${host} />`}>
-      <${Drain} host=${host} />${!isAnswering(host) && html`<${Forget} host=${host} />`}<//>
+      <${MaintenanceButton} node=${host.name} /><${Drain} host=${host} />${!isAnswering(host) && html`<${Forget} host=${host} />`}<//>
+    <${MaintenanceNotice} node=${host.name} />
     ${host.drainedUntil && html`<p class="partial">Drained until ${clock(host.drainedUntil)}: this host raises no alerts.</p>`}
     <div class="glance">
       <div class="stack">
@@ -93,7 +95,7 @@ function Drain({ host }) {
   const send = (/** @type {{seconds?: string}} */ { seconds }) => post("drain", { node: host.id, forSeconds: Number(seconds ?? 0) });
   return html`<${DialogButton} role="operator" id="drain" label=${label} dialog=${(/** @type {() => void} */ close) => html`
     <${FormDialog} title=${`${label}: ${host.name}`} action=${label} send=${send} close=${close}>
-      <p class="soft">A drained host is still measured, but raises no alerts. Use it for maintenance.</p>
+      <p class="soft">A drained host is still measured, but raises no alerts. The sites that depend on it still do; a maintenance mutes those too.</p>
       ${!host.drainedUntil && html`<${Select} label="For" name="seconds" value="3600" options=${DURATIONS} />`}<//>`} />`;
 }
 

@@ -112,6 +112,7 @@ function Head({ incident, time, entries, onChange }) {
     <div class="row small"><${Severity} severity=${severity} />
       ${resolvedAt ? html`<${Tag} level=${lead.lapsed ? levelOf("warning") : "ok"}>${lead.lapsed ? "not recovered" : "resolved"}<//><span class="soft">after ${lasted(incident)}${lead.resolveReason && ": " + lead.resolveReason}</span>`
         : lead.state === "PENDING" ? html`<${Term} name="pending" />` : html`<span class="soft">Open for ${lasted(incident)}</span>`}
+      ${incident.recovering && html`<span class="badge" id="recovering">recovering</span>`}
       ${lead.unconfirmedSince && html`<span class="soft wrap">· no longer seen, but no recovery was measured</span>`}
       ${lead.silenced && html`<span class="badge">silenced</span>`}
       ${lead.acknowledged && html`<span class="soft wrap" id="acknowledged">· acknowledged by ${lead.acknowledgedBy}${lead.acknowledgeComment && ": " + lead.acknowledgeComment}</span>`}</div>

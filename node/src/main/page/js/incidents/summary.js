@@ -64,11 +64,13 @@ export const lasted = ({ onset, resolvedAt }) => span(((resolvedAt ? Date.parse(
 export function judge({ status, incidents, incidentsOpen, countingLinks }, servers) {
   if (status.self.isolated) return { level: "bad", title: "This host is isolated" };
   if (!status.raft.quorum && status.raft.voters > 0) return { level: "bad", title: "No quorum: changes are blocked" };
-  const worst = incidents.find((/** @type {any} */ one) => !one.silenced)?.incident;
+  const worst = incidents.find((/** @type {any} */ one) => !one.silenced && !one.incident.recovering)?.incident;
   if (worst) {
     const level = worst.severity === "critical" ? "bad" : "warn";
     return { level, title: incidentsOpen > 1 ? `${incidentsOpen} open incidents` : "1 open incident" };
   }
+  const recovering = incidents.filter((/** @type {any} */ one) => one.incident.recovering).length;
+  if (recovering) return { level: "unknown", title: count(recovering, "recovering incident") };
   if (incidentsOpen) return { level: "unknown", title: count(incidentsOpen, "silenced incident") };
   const badLinks = status.links.down + status.links.degraded;
   if (badLinks) return { level: "warn", title: count(badLinks, "link") + (status.links.down ? " down or degraded" : " degraded") };
@@ -81,10 +83,11 @@ export function judge({ status, incidents, incidentsOpen, countingLinks }, serve
 
 /** What is broken, why, who is affected and since when. @param {{entry: any}} props an IncidentOverview */
 export function IncidentRow({ entry: { incident, alerts, services, servicesOmitted, acknowledged, silenced } }) {
-  const level = silenced ? "unknown" : levelOf(incident.severity);
+  const level = silenced || incident.recovering ? "unknown" : levelOf(incident.severity);
   return html`<article class=${"card banner incident-row is-" + level} data-incident=${incident.id}>
     <div><div class="row"><${Severity} severity=${incident.severity} />
         ${alerts > 1 && html`<span class="soft small">${count(alerts, "alert")}</span>`}
+        ${incident.recovering && html`<span class="badge">recovering</span>`}
         ${acknowledged && html`<span class="badge">acknowledged</span>`}${silenced && html`<span class="badge">silenced</span>`}</div>
       <h2 class="clamp"><a href=${alertTo(incident.id)}>${titleOf(incident)}</a></h2></div>
     <div><span class="label">Why</span><p class="clamp">${reasonOf(incident)}</p></div>

@@ -109,16 +109,18 @@ final class AlertCommands {
     }
 
     CompletableFuture<AddSilenceReply> addSilence(AddSilenceRequest request) {
+        long delayNanos = (long) (request.getDelaySeconds() * 1e9);
+        return addSilence(SilenceRecords.of(SilenceMatchers.of(request), delayNanos)
+                .setForNanos(delayNanos + (long) Math.ceil(request.getForSeconds() * 1e9))
+                .setBy(request.getBy())
+                .setComment(request.getComment()));
+    }
+
+    CompletableFuture<AddSilenceReply> addSilence(SilenceRecord.Builder record) {
         byte[] random = new byte[8];
         new SecureRandom().nextBytes(random);
         String id = HexFormat.of().formatHex(random);
-        long delayNanos = (long) (request.getDelaySeconds() * 1e9);
-        SilenceRecord proposed = SilenceRecords.of(SilenceMatchers.of(request), delayNanos)
-                .setForNanos(delayNanos + (long) Math.ceil(request.getForSeconds() * 1e9))
-                .setBy(request.getBy())
-                .setComment(request.getComment())
-                .setId(id)
-                .build();
+        SilenceRecord proposed = record.setId(id).build();
         check(proposed);
         return decisions.decide(stamp -> Commands.addSilence(stamp, proposed)).thenApply(view -> {
             SilenceRecord silence = view.silences().get(id);

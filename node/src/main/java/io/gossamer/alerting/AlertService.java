@@ -83,6 +83,8 @@ public final class AlertService {
         rpcs.async(MeshGrpc.getCloseAlertMethod(), Permission.OPERATE, (request, caller) -> close(request));
         rpcs.async(MeshGrpc.getAddNoteMethod(), Permission.OPERATE, (request, caller) -> notes.add(request));
         rpcs.async(MeshGrpc.getAddSilenceMethod(), Permission.OPERATE, (request, caller) -> addSilence(request));
+        MaintenanceService maintenance = new MaintenanceService(members, replication, commands);
+        rpcs.async(MeshGrpc.getMaintenanceMethod(), Permission.OPERATE, (request, caller) -> maintenance.set(request));
         rpcs.async(MeshGrpc.getExpireSilenceMethod(), Permission.OPERATE, (request, caller) -> expireSilence(request));
     }
 
@@ -139,6 +141,7 @@ public final class AlertService {
         int firing = 0;
         int pending = 0;
         int silenced = 0;
+        int recovering = 0;
         AlertsRequest open = AlertsRequest.newBuilder().setBrief(true).build();
         for (Alert alert : localAlerts(open).getAlertsList()) {
             boolean isFiring = alert.getState() == AlertState.FIRING;
@@ -149,10 +152,11 @@ public final class AlertService {
                 silenced += isFiring ? 1 : 0;
             } else {
                 firing += isFiring ? 1 : 0;
+                recovering += alert.getRecovering() ? 1 : 0;
                 pending += alert.getState() == AlertState.PENDING ? 1 : 0;
             }
         }
-        return new AlertCounts(firing, pending, silenced);
+        return new AlertCounts(firing, pending, silenced, recovering);
     }
 
     public SilencesReply silences(SilencesRequest request) {

@@ -3,6 +3,7 @@ package io.gossamer.alerting;
 import com.google.protobuf.Timestamp;
 import io.gossamer.alerting.match.Matchers;
 import io.gossamer.alerting.mute.SilenceRecords;
+import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.control.ControlView;
 import io.gossamer.model.NodeId;
@@ -81,7 +82,8 @@ final class AlertViews {
                 .setInhibitedBy(record.getInhibitedBy())
                 .setCauseId(record.getCauseId())
                 .setResolveReason(record.getResolveReason())
-                .setLapsed(record.getLapsed());
+                .setLapsed(record.getLapsed())
+                .setRecovering(record.getPhase() == AlertPhase.PHASE_FIRING && Paging.isRecovering(record));
         if (record.hasUnjudgedSince() && record.getPhase() == AlertPhase.PHASE_FIRING) {
             alert.setUnconfirmedSince(timestamp(record.getUnjudgedSince()));
         }

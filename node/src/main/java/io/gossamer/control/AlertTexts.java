@@ -17,6 +17,7 @@ public final class AlertTexts {
             "mechanism",
             "notifications",
             "decisions",
+            "episode",
             "victim",
             "escalated_from",
             "by",

@@ -4,7 +4,7 @@ package io.gossamer.detect;
  * What a picture says of an alert that is open and that nobody detects now. {@link Blind} is not {@link Cleared}: the alert
  * stays as it is.
  */
-public sealed interface Verdict permits Verdict.Cleared, Verdict.Blind, Verdict.Lapsed {
+public sealed interface Verdict permits Verdict.Cleared, Verdict.Blind, Verdict.Lapsed, Verdict.Unrecovered {
 
     /** Fresh evidence says that the trouble is over; the reason goes into the alert: returned, left, recovered … */
     record Cleared(String reason, boolean forGood, long clearForNanos) implements Verdict {
@@ -25,6 +25,13 @@ public sealed interface Verdict permits Verdict.Cleared, Verdict.Blind, Verdict.
      * a warning. For an alert that {@link Lapses} keeps open, it is the same as {@link Blind}.
      */
     record Lapsed(String reason) implements Verdict {}
+
+    /** It ends at once without a recovery, because another alert reports its trouble from now on, or all that it stood for has lapsed. */
+    record Unrecovered(String reason) implements Verdict {}
+
+    static Verdict unrecovered(String reason) {
+        return new Unrecovered(reason);
+    }
 
     static Verdict lapsed(String reason) {
         return new Lapsed(reason);

@@ -2,8 +2,8 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.group.NetworkAlerts;
-import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.incident.NetworkAlerts;
+import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.diagnosis.spans.Absent;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.ServiceHealthReport.Silence;

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.diagnosis.group.Incidents;
+import io.gossamer.diagnosis.incident.Incidents;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.Incident;

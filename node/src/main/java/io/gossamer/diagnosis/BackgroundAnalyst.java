@@ -3,10 +3,8 @@ package io.gossamer.diagnosis;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.group.CauseDetector;
-import io.gossamer.diagnosis.group.Findings;
-import io.gossamer.diagnosis.group.SymptomAlerts;
-import io.gossamer.proto.AlertRecord;
+import io.gossamer.diagnosis.incident.Analyst;
+import io.gossamer.diagnosis.incident.Findings;
 import io.gossamer.services.ServiceAlertConfig;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.time.Clock;
@@ -16,12 +14,11 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Analyses the open service alerts, one analysis at a time: at once when one fires, often at first, and then seldom. Thread-safe. */
-public final class BackgroundAnalyst implements CauseDetector.Analyst {
+public final class BackgroundAnalyst implements Analyst {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundAnalyst.class);
 
     /** The number of analyses of the same firing alerts that follow each other closely, and then once per interval. */
@@ -57,21 +54,18 @@ public final class BackgroundAnalyst implements CauseDetector.Analyst {
     }
 
     @Override
-    public synchronized void watch(List<AlertRecord> symptoms) {
+    public synchronized void watch(Request request) {
         if (running) {
             return;
         }
-        if (symptoms.isEmpty()) {
+        if (request.isEmpty()) {
             findings = Findings.NONE;
             watching = false;
             runs = 0;
             analysis.forget();
             return;
         }
-        Set<String> firing = symptoms.stream()
-                .filter(alert -> SymptomAlerts.isFiring(alert) || !SymptomAlerts.isSymptom(alert))
-                .map(AlertRecord::getId)
-                .collect(Collectors.toSet());
+        Set<String> firing = request.urgent();
         boolean news = !findings.examined().containsAll(firing);
         long interval = config.get().interval().toNanos();
         long pause = news
@@ -85,7 +79,7 @@ public final class BackgroundAnalyst implements CauseDetector.Analyst {
             startedNanos = clock.monotonicNanos();
             running = true;
             try {
-                worker.execute(() -> analyse(symptoms, firing));
+                worker.execute(() -> analyse(request));
             } catch (RuntimeException refused) {
                 running = false;
                 throw refused;
@@ -93,10 +87,10 @@ public final class BackgroundAnalyst implements CauseDetector.Analyst {
         }
     }
 
-    private void analyse(List<AlertRecord> symptoms, Set<String> firing) {
+    private void analyse(Request request) {
         Explanation found = Explanation.NONE;
         try {
-            found = analysis.explain(symptoms);
+            found = analysis.explain(request.symptoms(), request.programs());
             LOG.debug("Root-cause analysis found {}", found.causes());
             keep.accept(found.causes().stream()
                     .filter(Cause::isConfident)
@@ -108,12 +102,13 @@ public final class BackgroundAnalyst implements CauseDetector.Analyst {
         } catch (RuntimeException failed) {
             LOG.warn("Root-cause analysis failed; the incident is sent without a cause", failed);
         } finally {
-            finish(firing, found);
+            finish(request, found);
         }
     }
 
-    private synchronized void finish(Set<String> firing, Explanation found) {
-        findings = findings().next(firing, found, clock.monotonicNanos());
+    private synchronized void finish(Request request, Explanation found) {
+        findings = findings().next(request, found, clock.monotonicNanos());
+        runs = findings.hasNewCause() ? Math.min(runs, 1) : runs;
         running = false;
     }
 

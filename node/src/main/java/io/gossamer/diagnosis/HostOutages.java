@@ -3,7 +3,7 @@ package io.gossamer.diagnosis;
 import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.group.NetworkAlerts;
+import io.gossamer.diagnosis.incident.NetworkAlerts;
 import io.gossamer.diagnosis.spans.Infrastructure;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.HostFinding;

@@ -3,7 +3,7 @@ package io.gossamer.diagnosis;
 import io.gossamer.control.ControlView;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.diagnosis.spans.Sample;
@@ -83,14 +83,15 @@ public final class LiveAnalysis {
         this.sources = sources;
     }
 
-    Explanation explain(List<AlertRecord> alerts) {
+    /** @param dependants the alerts about programs, which may only have lost something that they call */
+    Explanation explain(List<AlertRecord> alerts, List<AlertRecord> dependants) {
         List<AlertRecord> ofServices =
                 alerts.stream().filter(SymptomAlerts::isSymptom).toList();
-        return topology.explain(alerts, Waves.explain(ofServices, wave -> explain(wave, ofServices)));
+        return topology.explain(alerts, dependants, Waves.explain(ofServices, wave -> explainWave(wave, ofServices)));
     }
 
     /** Examines the time since the wave's service alerts began, or their last window. */
-    private Explanation explain(List<AlertRecord> wave, List<AlertRecord> alerts) {
+    private Explanation explainWave(List<AlertRecord> wave, List<AlertRecord> alerts) {
         Set<String> ids = wave.stream().map(SymptomAlerts::id).collect(Collectors.toSet());
         ServiceAlertConfig settings = config.get();
         List<Symptom> symptoms = monitor.symptoms();

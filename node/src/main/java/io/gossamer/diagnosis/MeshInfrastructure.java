@@ -76,7 +76,6 @@ public final class MeshInfrastructure implements Infrastructure {
                                         .build())
                                 : each)
                         .toList(),
-                explanation.components(),
                 explanation.facts());
     }
 

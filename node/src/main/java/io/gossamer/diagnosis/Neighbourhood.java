@@ -6,6 +6,7 @@ import io.gossamer.proto.TopologyPart;
 import io.gossamer.proto.TopologyRequest;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Source;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +24,11 @@ public interface Neighbourhood {
 
     /** Adds what this node, as the leader, knows of the workloads of the instances among the facts. */
     default void observeCluster(Inquiry inquiry, Facts facts) {}
+
+    /** The hosts whose daemons have announced their shutdown. */
+    default Source stoppedHosts() {
+        return (inquiry, facts) -> {};
+    }
 
     String nameOf(NodeId node);
 

@@ -4,7 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.group.NetworkAlerts;
+import io.gossamer.diagnosis.incident.NetworkAlerts;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.DiagnoseReply;

@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis;
 
-import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.control.ControlView;
 import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.incident.SymptomAlerts;
+import io.gossamer.diagnosis.track.TrackLimits;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.services.Symptom;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Remembers where each symptom's bad run began, because the counts forget that as their window moves on. Thread-safe. */
 final class OnsetTracker {
     /** An alert about a target or a stuck program becomes pending about this long after its fault began. */
-    private static final long ALERT_LAG_MILLIS = 12_000;
+    static final long ALERT_LAG_MILLIS = 12_000;
 
     /** A sudden fault of a busy service fires within this time, and its first bad request dates it. */
     private static final long SUDDEN_MILLIS = 30_000;
@@ -49,19 +49,12 @@ final class OnsetTracker {
     static long healthyMillis(AlertRecord alert, ControlView view) {
         long pending = alert.getPendingAt().getWallUnixMillis();
         long latest = pending - 3 * ALERT_LAG_MILLIS;
-        if (alert.hasFiringAt() && alert.getFiringAt().getWallUnixMillis() < pending) {
-            // A flapping alert stays open, so only the incidents tell when its last trouble ended.
-            return Math.min(
-                    latest,
-                    Stream.concat(view.resolved().stream(), view.open().values().stream())
-                            .filter(other -> other.getRule().equals(CausePlan.RULE)
-                                    && other.getPendingAt().getWallUnixMillis() < pending)
-                            .mapToLong(other -> other.hasResolvedAt()
-                                    ? other.getResolvedAt().getWallUnixMillis()
-                                    : latest)
-                            .filter(ended -> ended > alert.getFiringAt().getWallUnixMillis())
-                            .max()
-                            .orElse(latest));
+        if (alert.getEpisode().getNoticedUnixMillis() == pending) {
+            // The sources take the last seconds before an onset for a part of the trouble, which the previous one must
+            // not be in.
+            long afterMillis = pending
+                    - (alert.getPendingAt().getStateNanos() - alert.getEpisode().getAfterNanos()) / 1_000_000;
+            return Math.min(pending, afterMillis + TrackLimits.RECOVERY_NANOS / 1_000_000);
         }
         return Math.min(
                 latest,

@@ -9,7 +9,7 @@ import io.gossamer.detect.Runbook;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.diagnosis.spans.Baseline;
@@ -148,7 +148,7 @@ final class RootCauseAnalysis {
                     .filter(alert -> wanted.test(SymptomAlerts.service(alert).name()))
                     .toList();
             causes = sources.topology()
-                    .explain(open, new Explanation(causes, charged.components(), charged.facts()))
+                    .explain(open, List.of(), new Explanation(causes, charged.facts()))
                     .causes();
         }
         TimeRange examined = range;

@@ -7,9 +7,10 @@ import io.gossamer.diagnosis.explain.Complaint;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.explain.Reach;
 import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.diagnosis.explain.rules.Rule;
-import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.diagnosis.source.ChangeSource;
 import io.gossamer.diagnosis.source.HostAlertSource;
 import io.gossamer.diagnosis.source.LinkAlertSource;
@@ -33,6 +34,7 @@ import io.gossamer.topology.Topology;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,6 +45,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,6 +67,12 @@ public final class TopologyAnalysis {
     private static final long GATHERING_NANOS_MAX = Duration.ofSeconds(5).toNanos();
 
     private static final int LOOKUPS_MAX = 4;
+
+    /** A timer, or a worker that retries, runs into a lost server within this time. */
+    private static final long DEPENDANT_LAG_MILLIS = Duration.ofMinutes(5).toMillis();
+
+    /** The end of a server is dated by the next sample of its host. */
+    private static final long SAMPLE_MILLIS = 10_000;
 
     private final Clock clock;
     private final Supplier<ControlView> control;
@@ -89,8 +98,12 @@ public final class TopologyAnalysis {
         return monitor;
     }
 
-    /** Extends what the spans explain of these open alerts. */
-    Explanation explain(List<AlertRecord> alerts, Explanation charged) {
+    /**
+     * Extends what the spans explain of these open alerts.
+     *
+     * @param dependants the alerts about programs, which may only have lost something that they call
+     */
+    Explanation explain(List<AlertRecord> alerts, List<AlertRecord> dependants, Explanation charged) {
         Map<String, Symptom> symptoms =
                 monitor.symptoms().stream().collect(Collectors.toMap(Symptom::id, symptom -> symptom, (a, b) -> a));
         // A late symptom may have the cause of an old one, for as long as the sources remember what was usual before
@@ -102,6 +115,8 @@ public final class TopologyAnalysis {
                 .limit(ALERTS_MAX)
                 .toList();
         Explanation explanation = charged;
+        Facts seen = new Facts();
+        seen.addAll(charged.facts());
         List<List<AlertRecord>> waves = Waves.of(recent);
         for (int wave = 0; wave < waves.size(); wave++) {
             // A later symptom may have the cause of an earlier one, whose evidence is not new by its own onset.
@@ -131,6 +146,7 @@ public final class TopologyAnalysis {
                             .min()
                             .orElseThrow());
             Facts facts = gather(inquiry, complaints, symptoms, charged.facts());
+            seen.addAll(facts);
             Explanation before = explanation;
             explanation = rank(waves.get(wave), complaints, inquiry, facts, before);
             Optional<Inquiry> longer = sinceFirstFailure(open, inquiry, facts);
@@ -146,7 +162,59 @@ public final class TopologyAnalysis {
                         before);
             }
         }
-        return explanation;
+        explanation = explainDependants(dependants, explanation, seen);
+        Topology topology = new Topology(seen);
+        Map<String, Reach> reach = new HashMap<>();
+        Stream.concat(alerts.stream(), dependants.stream())
+                .limit(2L * ALERTS_MAX)
+                .forEach(alert -> reach.put(SymptomAlerts.id(alert), Reach.of(SymptomAlerts.entity(alert), topology)));
+        return new Explanation(explanation.causes(), explanation.facts(), reach);
+    }
+
+    /** A program that fails after a server which it calls has gone is explained by that, even if no request shows the loss. */
+    private Explanation explainDependants(List<AlertRecord> alerts, Explanation known, Facts seen) {
+        List<Complaint> complaints = alerts.stream()
+                .filter(alert -> ageMillis(alert) < Inquiry.AGE_MILLIS_MAX)
+                .limit(ALERTS_MAX)
+                .map(alert -> complaint(alert, Optional.empty()))
+                .toList();
+        if (complaints.isEmpty()) {
+            return known;
+        }
+        long onset = complaints.stream().mapToLong(Complaint::onsetMillis).min().orElseThrow();
+        Inquiry inquiry = new Inquiry(onset, clock.wallMillis(), onset - DEPENDANT_LAG_MILLIS);
+        Facts facts = gather(inquiry, complaints, Map.of(), known.facts());
+        seen.addAll(facts);
+        Topology topology = new Topology(facts);
+        List<Complaint> ofServers = complaints.stream()
+                .flatMap(complaint -> lostServer(complaint, topology).stream())
+                .toList();
+        return ofServers.isEmpty() ? known : Ranking.rank(topology, inquiry, ofServers, known, rules);
+    }
+
+    private static Optional<Complaint> lostServer(Complaint complaint, Topology topology) {
+        List<Entity> own = topology.resolve(complaint.entity());
+        return topology.sureReach(own).stream()
+                .filter(server -> !own.contains(server))
+                .filter(server -> Stream.concat(
+                                topology.about(server).stream(), topology.about(Entity.host(server.node())).stream())
+                        .filter(seen -> seen.is(
+                                Observation.Kind.LOST,
+                                Observation.Kind.STOPPED,
+                                Observation.Kind.CRASHED,
+                                Observation.Kind.HALTED,
+                                Observation.Kind.FROZEN))
+                        .map(seen -> complaint.onsetMillis() + OnsetTracker.ALERT_LAG_MILLIS - seen.onsetMillis())
+                        .anyMatch(laterMillis -> laterMillis >= -SAMPLE_MILLIS && laterMillis <= DEPENDANT_LAG_MILLIS))
+                .findFirst()
+                .map(server -> new Complaint(
+                        complaint.id(),
+                        complaint.service(),
+                        server,
+                        complaint.onsetMillis(),
+                        complaint.kind(),
+                        0,
+                        complaint.lossText()));
     }
 
     /** A site that went on working while another failed is explained by what is new at its own onset. */
@@ -265,6 +333,7 @@ public final class TopologyAnalysis {
         askAlongCalls(wanted, inquiry, facts);
         mesh.observeCluster(inquiry, facts);
         new HostAlertSource(view.open().values()).observe(inquiry, facts);
+        mesh.stoppedHosts().observe(inquiry, facts);
         new LinkAlertSource(view.open().values()).observe(inquiry, facts);
         Topology around = new Topology(facts);
         if (complaints.stream().anyMatch(complaint -> around.reach(complaint.entity()).stream()

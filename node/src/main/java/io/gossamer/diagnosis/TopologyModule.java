@@ -1,7 +1,10 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.alerting.AlertingModule;
+import io.gossamer.alerting.mute.Maintenance;
+import io.gossamer.control.ControlView;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -10,6 +13,7 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.diagnosis.source.ExporterSource;
+import io.gossamer.diagnosis.source.StoppedHostSource;
 import io.gossamer.diagnosis.source.TargetSource;
 import io.gossamer.diagnosis.source.UnitSource;
 import io.gossamer.history.changes.ChangeLog;
@@ -35,6 +39,7 @@ import io.gossamer.telemetry.query.StoreQueries;
 import io.gossamer.text.HostNames;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.Source;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -76,6 +81,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
 
     private long namesMinute;
     private volatile long consultedMillis;
+    private volatile List<StoppedHostSource.Host> stopped = List.of();
     private volatile Map<String, List<TargetEvidence>> probes = Map.of();
     private volatile Collection<TargetRecord> targets = List.of();
 
@@ -114,6 +120,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
 
         alerting.evaluations().subscribe(picture -> {
             probes = picture.targets();
+            stopped = stoppedHosts(picture);
             targets = picture.control().targets().values();
         });
 
@@ -218,6 +225,24 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
         } catch (UnknownHostException unknown) {
             return List.of();
         }
+    }
+
+    private static List<StoppedHostSource.Host> stoppedHosts(MeshPicture picture) {
+        ControlView view = picture.control();
+        return picture.members().stream()
+                .filter(member -> member.state() == MemberState.STOPPED)
+                .map(member -> new StoppedHostSource.Host(
+                        member.name(),
+                        picture.wallUnixMillis() - (picture.nowNanos() - member.stateSinceNanos()) / 1_000_000,
+                        view.isDrained(member.id(), view.stateNanos())
+                                ? "drained"
+                                : Maintenance.covers(view, member.name(), view.stateNanos()) ? "in maintenance" : ""))
+                .toList();
+    }
+
+    @Override
+    public Source stoppedHosts() {
+        return new StoppedHostSource(stopped);
     }
 
     @Override

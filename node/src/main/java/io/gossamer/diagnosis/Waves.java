@@ -3,7 +3,7 @@ package io.gossamer.diagnosis;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.topology.Facts;
 import java.util.ArrayList;
@@ -76,7 +76,7 @@ final class Waves {
                         .forEach(cause -> causes.merge(cause.suspect().getIdentity(), cause, Waves::merge));
             }
         }
-        return Explanation.of(
+        return new Explanation(
                 causes.values().stream()
                         .sorted(Comparator.comparingDouble(
                                 cause -> -cause.suspect().getScore()))

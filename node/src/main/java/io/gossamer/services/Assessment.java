@@ -16,6 +16,9 @@ sealed interface Assessment {
     /** It looks better, but its trouble may only be wavering. */
     record Recovering() implements Assessment {}
 
+    /** Its callers are measured and run, but no longer try it. */
+    record Abandoned() implements Assessment {}
+
     /** A user has said that it was removed. */
     record Retired() implements Assessment {}
 

@@ -33,6 +33,11 @@ final class BadShare {
     /** A stretch without bad requests is a pause if this many were expected in it. */
     private static final int PAUSE_BAD = 8;
 
+    /** The present is the last 20 s, or as much more as it takes for a share to be known to about a tenth. */
+    private static final int PRESENT_PERIODS = 10;
+
+    private static final int PRESENT_SPANS = 40;
+
     final Scale scale;
 
     /** Running sums: element i covers the newest i periods. */
@@ -169,6 +174,50 @@ final class BadShare {
                 .mapToDouble(periods -> share(0, periods))
                 .findFirst()
                 .orElse(0);
+    }
+
+    /** The number of the newest periods with requests that are too good to be a part of the trouble just before them. */
+    int healthyPeriods() {
+        int all = bad.length - 1;
+        int empty = 0;
+        while (empty < all && total[empty + 1] == 0) {
+            empty++;
+        }
+        for (int good = empty + 2; good < all; good++) {
+            for (int end : new int[] {Math.min(all, good + PRESENT_PERIODS), all}) {
+                double before = share(good, end);
+                double recovered = recoveredShare(before);
+                if (share(good, good + 1) > recovered
+                        && before > healthyShare
+                        && Math.max(share(0, good), share(0, empty + 2)) <= recovered
+                        && Surprise.natsBetween(before, sampled * total(good, end), share(0, good), spans(good))
+                                >= 3 * SymptomLimits.SUSPICION) {
+                    return good - empty;
+                }
+            }
+        }
+        return 0;
+    }
+
+    /** The number of periods since the latest bad request. */
+    int quietPeriods() {
+        return (int) IntStream.range(1, bad.length)
+                .takeWhile(periods -> bad[periods] == 0)
+                .count();
+    }
+
+    int presentPeriods() {
+        int periods = PRESENT_PERIODS;
+        while (periods < bad.length - 1 && spans(periods) < PRESENT_SPANS) {
+            periods++;
+        }
+        return periods;
+    }
+
+    /** The share that the newest periods prove. */
+    double presentShare() {
+        int periods = presentPeriods();
+        return spans(periods) < PRESENT_SPANS ? 0 : Surprise.atLeast(share(0, periods), spans(periods));
     }
 
     double runShare() {

@@ -3,6 +3,7 @@ package io.gossamer.services;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.ServiceHealthReport;
 import io.gossamer.proto.ServiceHealthReport.Calls;
+import io.gossamer.services.calls.CallLimits;
 import io.gossamer.topology.ServiceId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Joins the calls in the nodes' reports, and assesses each callee and caller by its worst pair. One instance serves one evaluation. */
@@ -75,7 +77,16 @@ final class CallAssessments {
                 }
             }
         }
+        Set<String> abandoned = abandoned(all);
+        for (String callee : abandoned) {
+            Stream.of(ServiceRule.ERRORS, ServiceRule.LATENCY)
+                    .forEach(rule -> found.put(id(rule, callee), new Assessment.Abandoned()));
+        }
         for (CallPair pair : all) {
+            if (abandoned.contains(pair.callee()) && hasMoved(pair, all)) {
+                found.merge(id(ServiceRule.ABSENT, pair.caller()), new Assessment.Healthy(0), CallSymptoms::worse);
+                continue;
+            }
             String id = id(ServiceRule.ABSENT, pair.caller());
             // A stop that began after a repair is not the one for which the alert fires.
             boolean before = wasTroubled.test(id)
@@ -96,6 +107,37 @@ final class CallAssessments {
         backlogs.assess(all, explained, unixMillis)
                 .forEach((name, backlog) -> found.merge(id(ServiceRule.LATENCY, name), backlog, CallSymptoms::worse));
         return found;
+    }
+
+    /** The servers that nobody has tried for a whole window, although each of their steady callers has been served elsewhere. */
+    private static Set<String> abandoned(List<CallPair> all) {
+        Set<String> working =
+                all.stream().filter(CallPair::isServed).map(CallPair::caller).collect(Collectors.toSet());
+        Set<String> abandoned = new HashSet<>();
+        all.stream().collect(Collectors.groupingBy(CallPair::callee)).forEach((callee, pairs) -> {
+            List<CallPair> steady = pairs.stream()
+                    .filter(pair -> pair.usualPerSecond() >= CallLimits.STEADY_PER_SECOND)
+                    .toList();
+            if (!steady.isEmpty()
+                    && pairs.stream()
+                            .allMatch(
+                                    pair -> pair.sum(calls -> calls.getCounts().getCount()) == 0)
+                    && steady.stream()
+                            .allMatch(pair -> !pair.any(Calls::getFromOutside) && working.contains(pair.caller()))) {
+                abandoned.add(callee);
+            }
+        });
+        return abandoned;
+    }
+
+    /** Whether the caller has begun to make about as many calls to another server since these stopped. */
+    private static boolean hasMoved(CallPair stopped, List<CallPair> all) {
+        double sinceMillis = stopped.most(Calls::getStoppedMillis).getStoppedMillis() + CallLimits.RESTART_MILLIS;
+        return all.stream()
+                .anyMatch(other -> other.caller().equals(stopped.caller())
+                        && other.isServed()
+                        && !other.any(calls -> calls.getRunningMillis() > sinceMillis)
+                        && other.recentPerSecond() >= stopped.usualPerSecond() / 2);
     }
 
     private static String id(ServiceRule rule, String name) {

@@ -70,6 +70,11 @@ record CallPair(String caller, String callee, List<Calls> reports, List<NodeRequ
         return any(calls -> calls.getCounts().getFailed() + calls.getCounts().getSlow() > 0);
     }
 
+    /** Whether it has calls that succeed, and none that fail or are slow. */
+    boolean isServed() {
+        return recentPerSecond() >= CallLimits.STEADY_PER_SECOND / 2 && !isTroubled();
+    }
+
     /** Whether each reply says if its request has succeeded, as an access log would. */
     boolean hasStatuses() {
         return any(calls -> List.of("http", "http2", "fastcgi").contains(calls.getProtocol()));

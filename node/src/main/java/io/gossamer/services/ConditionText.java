@@ -89,6 +89,9 @@ final class ConditionText {
         if (assessment instanceof Assessment.Recovering) {
             return "That may only be wavering, so no alert opens or resolves yet.";
         }
+        if (assessment instanceof Assessment.Abandoned) {
+            return "Its callers are working, and no longer call it.";
+        }
         if (assessment instanceof Assessment.Adopted) {
             return "That has lasted a day, and now counts as usual.";
         }

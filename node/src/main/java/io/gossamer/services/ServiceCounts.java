@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
@@ -17,6 +18,8 @@ import java.util.function.ToLongFunction;
 
 /** The counts of one service from all nodes, and whether they show failing or slow requests. */
 final class ServiceCounts implements ShareEvidence.Counts {
+    private static final double WORSE_SHARE = 0.15;
+
     private final ServiceId id;
     private final List<NodeRequests> nodes;
     private final ServiceAlertConfig config;
@@ -63,6 +66,11 @@ final class ServiceCounts implements ShareEvidence.Counts {
                     likely ? shown.certainShare() : Surprise.atLeast(share, all.steps.spans(all.steps.periods()));
             BadShare bad = likely ? shown.run : all.steps;
             int periods = likely ? shown.recentPeriods() : all.steps.periods();
+            // A mean with its milder beginning would understate trouble that has become much worse.
+            if (all.steps.presentShare() > bad.share(0, periods) + WORSE_SHARE) {
+                bad = all.steps;
+                periods = bad.presentPeriods();
+            }
             Loss loss = errors
                     ? Loss.ofService(certainShare, shown.lastingShare())
                     : Loss.ofService(severe.certainShare(), severe.lastingShare());
@@ -90,6 +98,18 @@ final class ServiceCounts implements ShareEvidence.Counts {
         return close || best.level != ShareEvidence.Level.NONE
                 ? new Assessment.Borderline()
                 : healthy(requests, all.steps.steadyPeriods());
+    }
+
+    /** Empty if the window has no bad request. */
+    Optional<Trend> trend(ServiceRule rule) {
+        boolean errors = rule == ServiceRule.ERRORS;
+        if (sum(errors ? Requests::getFailed : Requests::getSlow) == 0) {
+            return Optional.empty();
+        }
+        BadShare steps = test(errors ? Defect.FAILED : Defect.SLOW).steps;
+        BadShare lost = errors ? steps : test(Defect.STALLED).steps;
+        return Optional.of(
+                new Trend(lost.presentShare(), steps.healthyPeriods() * stepMillis, steps.quietPeriods() * stepMillis));
     }
 
     private Assessment healthy(double requests, int steps) {

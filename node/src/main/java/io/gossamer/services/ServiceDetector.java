@@ -108,6 +108,9 @@ final class ServiceDetector implements Detector {
         if (assessment instanceof Assessment.Retired) {
             return Verdict.over("the service was retired");
         }
+        if (assessment instanceof Assessment.Abandoned) {
+            return Verdict.over("its callers are working, and no longer call it");
+        }
         if (assessment instanceof Assessment.Adopted) {
             return Verdict.lapsed("the trouble goes on; after a day, this level was adopted as usual");
         }

@@ -56,6 +56,7 @@ public final class ServiceMonitor {
     private Map<ServiceId, List<NodeRequests>> counted = Map.of();
     private final Backlogs backlogs = new Backlogs();
     private List<CallPair> called = List.of();
+    private final Map<String, Trend> trends = new HashMap<>();
     private volatile List<Symptom> symptoms = List.of();
     private volatile Set<String> countedKeys = Set.of();
     private volatile Set<String> sites = Set.of();
@@ -182,6 +183,7 @@ public final class ServiceMonitor {
                 .forEach(
                         (id, assessment) -> found.merge(id, assessment, (own, ofCalls) -> withCalls(id, own, ofCalls)));
         assessments = found;
+        trends.clear();
         absences.update(found, now);
         counted = byService;
         countedKeys = byService.keySet().stream().map(ServiceId::key).collect(Collectors.toSet());
@@ -289,6 +291,29 @@ public final class ServiceMonitor {
     /** The symptoms of the latest evaluation. */
     public List<Symptom> symptoms() {
         return symptoms;
+    }
+
+    /** How the newest requests fare that a symptom is about, whether or not it is still found. */
+    public synchronized Trend trend(ServiceRule rule, String key) {
+        if (rule == ServiceRule.ABSENT) {
+            return Trend.UNKNOWN;
+        }
+        return trends.computeIfAbsent(Symptom.id(rule.ruleName, key), first -> {
+            ServiceAlertConfig settings = config.get();
+            boolean ofCalls = assessment(rule, key) instanceof Assessment.Troubled troubled
+                    ? !troubled.symptom().details().getLostCalls().isEmpty()
+                    : !countedKeys.contains(key);
+            Stream<ServiceCounts> sources = ofCalls
+                    ? called.stream()
+                            .filter(pair -> ServiceId.of(pair.callee()).key().equals(key))
+                            .map(pair -> new ServiceCounts(ServiceId.of(pair.callee()), pair.nodes(), settings))
+                    : counted.entrySet().stream()
+                            .filter(service -> service.getKey().key().equals(key))
+                            .map(service -> new ServiceCounts(service.getKey(), service.getValue(), settings));
+            return sources.flatMap(counts -> counts.trend(rule).stream())
+                    .reduce(Trend::worse)
+                    .orElse(Trend.UNKNOWN);
+        });
     }
 
     /** The keys of the services that take their requests from users. */

@@ -144,6 +144,9 @@ public record Observation(
         return new Observation(entity, kind, onsetMillis, lastMillis, 1, 0, "", Optional.empty());
     }
 
+    /** The value of a {@link Kind#LOST} whose host has announced its shutdown. Its quotation says so. */
+    public static final double ANNOUNCED = 2;
+
     public Observation measuring(double now, double before) {
         return new Observation(entity, kind, onsetMillis, lastMillis, now, before, quotation, pointsAt);
     }

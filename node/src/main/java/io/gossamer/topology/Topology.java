@@ -134,35 +134,6 @@ public final class Topology {
                 .toList();
     }
 
-    /** Numbers the traced services so that those which are connected, by calls or by a shared dependency, have the same number. */
-    public Map<ServiceId, Integer> components() {
-        Map<Entity, List<Entity>> neighbours = new HashMap<>();
-        outgoing.getOrDefault(Edge.Kind.CALLS, Map.of()).values().stream()
-                .flatMap(List::stream)
-                .forEach(call -> {
-                    neighbours
-                            .computeIfAbsent(call.from(), first -> new ArrayList<>())
-                            .add(call.to());
-                    neighbours
-                            .computeIfAbsent(call.to(), first -> new ArrayList<>())
-                            .add(call.from());
-                });
-        Map<Entity, Integer> numbers = new HashMap<>();
-        Map<ServiceId, Integer> components = new HashMap<>();
-        for (Entity service : traced) {
-            int number = numbers.getOrDefault(service, components.size());
-            Deque<Entity> open = new ArrayDeque<>(List.of(service));
-            while (!open.isEmpty()) {
-                Entity next = open.remove();
-                if (numbers.putIfAbsent(next, number) == null) {
-                    open.addAll(neighbours.getOrDefault(next, List.of()));
-                }
-            }
-            components.put(service.service(), number);
-        }
-        return components;
-    }
-
     /** Whether the single requests of a service, or of an instance's service, can be followed. */
     public boolean isTraced(Entity entity) {
         return traced.contains(entity) || about(entity).stream().anyMatch(each -> each.is(Observation.Kind.TRACED));

@@ -662,7 +662,7 @@ class ExplanationTest {
                         new Topology(facts),
                         new Inquiry(onsetMillis, onsetMillis + 30_000),
                         List.of(complaint),
-                        new Explanation(rank(""), Map.of()))
+                        new Explanation(rank("")))
                 .causes();
 
         assertThat(causes.get(0).suspect().toString()).contains("waited for a CPU 87%");

@@ -13,7 +13,6 @@ import io.gossamer.proto.HostSample;
 import io.gossamer.topology.ServiceId;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +58,7 @@ class MeshInfrastructureTest {
                 .addNodes("n3")
                 .setConfidence(Cause.HIGH)
                 .build();
-        Explanation explanation = new Explanation(List.of(Cause.harmless(suspect, ServiceId.of("shop"))), Map.of());
+        Explanation explanation = new Explanation(List.of(Cause.harmless(suspect, ServiceId.of("shop"))));
 
         infrastructure.shortages(Set.of("n2", "n3"));
 

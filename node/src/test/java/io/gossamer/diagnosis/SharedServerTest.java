@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.diagnosis.explain.Complaint;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.explain.Reach;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
@@ -51,13 +52,10 @@ class SharedServerTest {
     }
 
     @Test
-    void eachSiteHasItsOwnFailuresAndIsConnectedOnlyToThoseThatFailWithIt() {
+    void eachSiteHasItsOwnFailures() {
         Explanation found = rank(
                 site("blog", "nginx", 503, 0), site("wiki", "nginx", 503, 5_000), site("pay", "nginx", 500, 80_000));
         assertThat(causesOf("pay", found)).singleElement().asString().contains("status 500");
-        assertThat(found.components().get(ServiceId.of("blog")))
-                .isEqualTo(found.components().get(ServiceId.of("wiki")))
-                .isNotEqualTo(found.components().get(ServiceId.of("pay")));
     }
 
     @Test
@@ -76,9 +74,11 @@ class SharedServerTest {
         Complaint blog = site("blog", "nginx", 500, 0);
         site("pay", "nginx", 500, 0);
         facts.add(Entity.instance("n1", "HAProxy"), Edge.Kind.CALLS, Entity.instance("n1", "till"), NOW);
-        Explanation found = rank(blog, site("api", "HAProxy", 500, 0));
+        Complaint api = site("api", "HAProxy", 500, 0);
 
-        assertThat(found.components().values()).hasSize(2).doesNotHaveDuplicates();
+        Topology topology = new Topology(facts);
+        assertThat(Reach.of(blog.entity(), topology).likely())
+                .doesNotContainAnyElementsOf(Reach.of(api.entity(), topology).likely());
     }
 
     @Test

@@ -137,7 +137,7 @@ class SiteFaultsTest {
                         new Topology(facts),
                         new Inquiry(ONSET, now),
                         List.of(new Complaint("symptom", shop, symptom, ONSET, "errors", 1, "")),
-                        new Explanation(charged, Map.of()))
+                        new Explanation(charged))
                 .causes()
                 .stream()
                 .filter(Cause::isConfident)

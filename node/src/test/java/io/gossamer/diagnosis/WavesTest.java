@@ -48,7 +48,7 @@ class WavesTest {
     private List<String> explain(Map<String, List<Cause>> found, AlertRecord... symptoms) {
         return Waves.explain(List.of(symptoms), wave -> {
                     analysed.add(wave.stream().map(AlertRecord::getKey).collect(Collectors.joining("+")));
-                    return new Explanation(found.getOrDefault(wave.get(0).getKey(), List.of()), Map.of());
+                    return new Explanation(found.getOrDefault(wave.get(0).getKey(), List.of()));
                 })
                 .causes()
                 .stream()

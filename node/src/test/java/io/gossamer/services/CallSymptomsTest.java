@@ -87,6 +87,24 @@ class CallSymptomsTest {
         }
     }
 
+    @Test
+    void anOutageEndsWhenItsCallerWorksWithAnotherServerButNotWhenItFallsSilent() throws ConfigException {
+        for (boolean moves : List.of(true, false)) {
+            CalledSystem system = after(0, QUERIES)
+                    .run(60, broken -> broken.pair("worker", "db").open(4, 4).waits(4, 30));
+            assertThat(system.raised).isNotEmpty();
+            system.run(100, moved -> {
+                if (moves) {
+                    moved.pair("worker", "standby").calls(20, 2).open(4, 0);
+                }
+            });
+            assertThat(system.raised.values())
+                    .map(symptom ->
+                            system.monitor.assessment(symptom.rule(), symptom.key()) instanceof Assessment.Abandoned)
+                    .containsOnly(moves);
+        }
+    }
+
     private static void isQuiet(Consumer<CalledSystem> healthy, int seconds, Consumer<CalledSystem> event)
             throws ConfigException {
         for (int seed = 0; seed < SEEDS; seed++) {

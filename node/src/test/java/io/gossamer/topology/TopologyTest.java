@@ -20,7 +20,6 @@ class TopologyTest {
         assertThat(topology.resolve(Entity.service(new ServiceId("cart", "staging", ""))))
                 .containsExactly(Entity.instance("staging-1", "java"));
         assertThat(topology.resolve(Entity.service("cart"))).hasSize(2);
-        assertThat(topology.components().values()).hasSize(2).doesNotHaveDuplicates();
     }
 
     @Test

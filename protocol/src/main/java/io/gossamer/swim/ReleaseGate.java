@@ -9,6 +9,7 @@ import io.gossamer.wire.record.Update;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +38,7 @@ final class ReleaseGate {
         boolean sameBoot = known != null && isOf(known.record(), sender);
         MemberRecord record = known != null && sameBoot ? known.record() : oldRecord(sender, updates);
         if (record == null) {
-            return false;
+            return state.entry(sender.from()).isEmpty() && mayBeOld(sender, updates);
         }
         state.tally.count("packets_dropped", "old_release");
         if (known == null || !sameBoot || state.nowNanos - known.reportedNanos() >= REPORT_NANOS) {
@@ -48,6 +49,15 @@ final class ReleaseGate {
             state.effects.emit(new MembershipEvent.ReleaseRefused(record.id(), record.profile(), source, !sameBoot));
         }
         return true;
+    }
+
+    /** A stranger that passes on old records without its own may be old too. Once it has introduced itself, that is known. */
+    private boolean mayBeOld(Gossip.Sender sender, List<Update> updates) {
+        List<MemberRecord> records = updates.stream()
+                .flatMap(update -> update instanceof MemberRecord record ? Stream.of(record) : Stream.empty())
+                .toList();
+        return records.stream().noneMatch(record -> isOf(record, sender))
+                && records.stream().anyMatch(this::isTooOld);
     }
 
     private @Nullable MemberRecord oldRecord(Gossip.Sender sender, List<Update> updates) {

@@ -19,7 +19,7 @@ import io.gossamer.diagnosis.LiveAnalysis;
 import io.gossamer.diagnosis.TopologyAnalysis;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.rules.Rule;
-import io.gossamer.diagnosis.group.CauseDetector;
+import io.gossamer.diagnosis.incident.CauseDetector;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.lab.stock.Notification;
 import io.gossamer.model.Capability;

@@ -15,8 +15,9 @@ import io.gossamer.control.ControlView;
 import io.gossamer.control.StateTime;
 import io.gossamer.diagnosis.DiagnosisConfig;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.group.CauseDetector;
-import io.gossamer.diagnosis.group.Findings;
+import io.gossamer.diagnosis.incident.Analyst;
+import io.gossamer.diagnosis.incident.CauseDetector;
+import io.gossamer.diagnosis.incident.Findings;
 import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
@@ -41,10 +42,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** A leader with the daemon's rules, grouping and outbox, and one receiver. No spans are stored, so no analysis finds a cause. */
-final class Pager implements CauseDetector.Analyst {
+final class Pager implements Analyst {
     static final NodeId NODE = new NodeId(1, 1);
 
     /** A firing notification: an alert's first, a rise of its severity, or a reminder. */
@@ -107,14 +107,8 @@ final class Pager implements CauseDetector.Analyst {
     }
 
     @Override
-    public void watch(List<AlertRecord> symptoms) {
-        findings = findings.next(
-                symptoms.stream()
-                        .filter(AlertRecord::hasFiringAt)
-                        .map(AlertRecord::getId)
-                        .collect(Collectors.toSet()),
-                Explanation.NONE,
-                clock.monotonicNanos());
+    public void watch(Request request) {
+        findings = findings.next(request, Explanation.NONE, clock.monotonicNanos());
     }
 
     @Override

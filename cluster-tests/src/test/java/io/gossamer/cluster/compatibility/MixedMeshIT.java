@@ -115,7 +115,9 @@ class MixedMeshIT extends ReleaseUpgradeBase {
         return answer.lines()
                 .map(row -> query.startsWith("incidents")
                         ? row.replaceAll("(,(?:true|false)),[\\d-]+T[\\d:.]+Z", "$1")
-                                .replaceAll("^(\\w+,root_cause,\\w+,shop),.*?(,[\\d-]+T[\\d:.]+Z),.*", "$1$2")
+                                .replaceAll(
+                                        "^(\\w+,(?:root_cause|service_errors),\\w+,shop),.*?(,[\\d-]+T[\\d:.]+Z),.*",
+                                        "$1$2")
                         : row)
                 .toList();
     }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class CallPagingIT {
     private static final String GOSSAMER = "/mnt/gossamer/bin/gossamer ";
 
-    private static final String POSTGRESQL = """
+    static final String POSTGRESQL = """
             bin=$(ls -d /usr/lib/postgresql/*/bin | tail -n 1)
             install -d -o postgres /mnt/pg
             owner='setpriv --reuid postgres --regid postgres --clear-groups'

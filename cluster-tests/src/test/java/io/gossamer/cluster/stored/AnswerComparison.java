@@ -48,6 +48,7 @@ final class AnswerComparison {
     private static final Map<String, Set<String>> VOLATILE = Map.of(
             "/api/v1/targets", Set.of("text", "vantages"),
             "/api/v1/incidents", Set.of("seenAt", "notified"),
+            "/api/v1/mesh-config", Set.of("receiverTypes"),
             "/api/v1/timeline", Set.of("at", "sequence"));
 
     /** An incident that was open is described again, and may end. */

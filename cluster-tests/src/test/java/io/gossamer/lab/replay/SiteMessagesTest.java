@@ -177,18 +177,19 @@ class SiteMessagesTest {
     }
 
     @Test
-    void aCauseIsWithdrawnWhenOnlyALaterFailureRemains() throws Exception {
+    void aSiteThatOutlastsTheCauseOfItsIncidentGetsAnotherWithoutIt() throws Exception {
         LoggedSites.Route blog = sites.add("blog", "GET", "/", 4);
         sites.run(300);
         sites.error = ERROR;
         home.failedShare = 1;
-        sites.run(35);
+        String first = sites.run(35).get(0).getId();
         blog.failedShare = 1;
         sites.run(60);
         sites.error = "";
         home.failedShare = 0;
-        assertThat(sites.run(70)).singleElement().satisfies(update -> assertThat(update.getSummary())
+        assertThat(sites.run(100)).singleElement().satisfies(page -> assertThat(page.getSummary())
                 .contains("blog failed; cause unclear")
                 .doesNotContain(ERROR));
+        assertThat(sites.resolved()).containsExactly(first);
     }
 }

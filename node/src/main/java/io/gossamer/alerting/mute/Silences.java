@@ -31,7 +31,8 @@ public final class Silences {
         Map<String, String> labels = view.silences().isEmpty() ? Map.of() : AlertLabels.of(alert);
         for (SilenceRecord silence : view.silences().values()) {
             if (SilenceRecords.isActive(silence, stateNanosNow)
-                    && SilenceRecords.matchers(silence).matches(labels)) {
+                    && (Maintenance.mutes(silence, alert, view, stateNanosNow)
+                            || SilenceRecords.matchers(silence).matches(labels))) {
                 return silence.getId();
             }
         }

@@ -53,9 +53,14 @@ public final class Paging {
         this.nowNanos = nowNanos;
     }
 
-    /** Whether an alert fires, has not cleared and is not muted. */
+    /** Whether an alert fires, is not recovering and is not muted. */
     public static boolean isDue(AlertRecordOrBuilder alert) {
-        return alert.getPhase() == AlertPhase.PHASE_FIRING && !alert.hasClearSince() && !isMuted(alert);
+        return alert.getPhase() == AlertPhase.PHASE_FIRING && !isRecovering(alert) && !isMuted(alert);
+    }
+
+    /** Whether its trouble is measured to be over, though it may still fire. */
+    public static boolean isRecovering(AlertRecordOrBuilder alert) {
+        return alert.hasClearSince() || alert.getEpisode().hasHealthyNanos();
     }
 
     public static boolean isMuted(AlertRecordOrBuilder alert) {
@@ -157,7 +162,7 @@ public final class Paging {
     }
 
     private static boolean hasEnded(AlertRecord alert) {
-        return alert.hasClearSince() || alert.hasResolvedAt();
+        return isRecovering(alert) || alert.hasResolvedAt();
     }
 
     /** @param ahead whether {@code other} comes first in their incident, so that two alerts never wait for each other */

@@ -11,7 +11,6 @@ public final class PagingLimits {
     /** The rule of the alerts of objectives. */
     public static final String OBJECTIVE_RULE = "objective_burn";
 
-    private static final String FLOOD_RULE = "error_flood";
     private static final String ERRORS_RULE = "service_errors";
 
     /** The default of {@code tracing.alerts.cause_wait}. */
@@ -49,19 +48,22 @@ public final class PagingLimits {
     }
 
     /**
-     * Whether {@code cause} is open, or ended so recently that {@code alert} may only be looking back on it. An incident outlasts its
-     * own symptoms, so any other that remains after it is news at once.
+     * Whether {@code cause} is open, or ended so recently that {@code alert} may only be looking back on it.
      *
      * @param ofRuleGroup whether {@code alert} is that of a user's rule or an objective
      */
     public static boolean isCurrent(AlertRecord cause, AlertRecord alert, boolean ofRuleGroup, long nowNanos) {
-        long lookBack = ofRuleGroup
-                ? alert.getRule().equals(OBJECTIVE_RULE) ? OBJECTIVE_LOOK_BACK_NANOS : RULE_LOOK_BACK_NANOS
-                : cause.getRule().equals(INCIDENT_RULE) && !alert.getRule().equals(FLOOD_RULE)
-                        ? 0
-                        : alert.getRule().equals(ERRORS_RULE) && !alert.hasUnjudgedSince() && !alert.hasClearSince()
-                                ? FAILURES_LOOK_BACK_NANOS
-                                : WINDOW_LOOK_BACK_NANOS;
-        return !cause.hasResolvedAt() || nowNanos - cause.getResolvedAt().getStateNanos() < lookBack;
+        return !cause.hasResolvedAt()
+                || nowNanos - cause.getResolvedAt().getStateNanos() < lookBackNanos(alert, ofRuleGroup);
+    }
+
+    /** For how long an alert may still report a fault that has been repaired. */
+    public static long lookBackNanos(AlertRecord alert, boolean ofRuleGroup) {
+        if (ofRuleGroup) {
+            return alert.getRule().equals(OBJECTIVE_RULE) ? OBJECTIVE_LOOK_BACK_NANOS : RULE_LOOK_BACK_NANOS;
+        }
+        return alert.getRule().equals(ERRORS_RULE) && !alert.hasUnjudgedSince() && !alert.hasClearSince()
+                ? FAILURES_LOOK_BACK_NANOS
+                : WINDOW_LOOK_BACK_NANOS;
     }
 }

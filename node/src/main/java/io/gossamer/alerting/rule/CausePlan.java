@@ -5,9 +5,11 @@ import io.gossamer.alerting.paging.Relation;
 import io.gossamer.alerting.paging.Victim;
 import io.gossamer.proto.AlertRecordOrBuilder;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.Episode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,6 +19,8 @@ import org.jspecify.annotations.NullMarked;
  * @param victims whom an alert that stands for this one must name
  * @param diagnoses of the alerts that lead an incident
  * @param severities of those, where the incident's impact decides it
+ * @param episodes those that are to be recorded. Without any, incidents are not tracked, and the recorded ones are dropped.
+ * @param reopened the alerts that are to be replaced by new ones
  */
 @NullMarked
 public record CausePlan(
@@ -24,7 +28,9 @@ public record CausePlan(
         Map<String, List<Relation>> relations,
         Map<String, Victim> victims,
         Map<String, CauseSuspect> diagnoses,
-        Map<String, String> severities) {
+        Map<String, String> severities,
+        Map<String, Episode> episodes,
+        Set<String> reopened) {
     /** The rule of the alerts that stand for incidents. */
     public static final String RULE = PagingLimits.INCIDENT_RULE;
 
@@ -37,7 +43,8 @@ public record CausePlan(
     /** The rule of the alerts of objectives. */
     public static final String OBJECTIVE_RULE = PagingLimits.OBJECTIVE_RULE;
 
-    public static final CausePlan NONE = new CausePlan(PagingLimits.CAUSE_WAIT, Map.of(), Map.of(), Map.of(), Map.of());
+    public static final CausePlan NONE =
+            new CausePlan(PagingLimits.CAUSE_WAIT, Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
 
     public static String trouble(String rule, String key) {
         return rule + " " + key;

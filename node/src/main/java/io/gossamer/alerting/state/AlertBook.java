@@ -124,7 +124,15 @@ final class AlertBook {
         int linksMayFire = linksMayFire(view);
         int open = view.open().size();
         for (AlertRecord before : view.open().values()) {
-            Detection detection = detected.remove(trouble(before.getRule(), before.getKey()));
+            String trouble = trouble(before.getRule(), before.getKey());
+            if (plan.reopened().contains(CausePlan.trouble(before))) {
+                // Its successor opens below, and has waited for long enough.
+                detected.computeIfPresent(trouble, (same, detection) -> detection.lasted(Long.MAX_VALUE));
+                round.add(replaced(before, now), List.of(), List.of());
+                open--;
+                continue;
+            }
+            Detection detection = detected.remove(trouble);
             Optional<Relation> relation = relations.apply(before.getRule(), before.getKey());
             Optional<AlertRecord> after = detection == null
                     ? withoutDetection(view, before, judge.apply(before.getRule(), before.getKey()), now)
@@ -242,7 +250,7 @@ final class AlertBook {
                     .flatMap(source -> source.sources(before.getKey()))
                     .ifPresentOrElse(after::setSources, after::clearSources);
         }
-        describe(after, detection, fires || (grown && before.getLocal()), now);
+        describe(after, detection, fires || (grown && before.getLocal()) || incidents.needsNewText(before), now);
         return after.build();
     }
 
@@ -298,6 +306,9 @@ final class AlertBook {
         if (verdict instanceof Verdict.Cleared cleared) {
             return pending ? Optional.empty() : Optional.of(cleared(before, cleared, now));
         }
+        if (verdict instanceof Verdict.Unrecovered ended) {
+            return Optional.of(resolved(before.toBuilder().setLapsed(true), ended.reason(), now));
+        }
         AlertRecord.Builder after = before.toBuilder().clearClearSince();
         if (!before.hasUnjudgedSince()) {
             after.setUnjudgedSince(now);
@@ -337,6 +348,14 @@ final class AlertBook {
         return cleared.forGood() || clearNanos >= keepNanos ? resolved(after, cleared.reason(), now) : after.build();
     }
 
+    private static AlertRecord replaced(AlertRecord before, StateMoment now) {
+        boolean recovered = before.getEpisode().getEnded();
+        return resolved(
+                before.toBuilder().setLapsed(!recovered),
+                recovered ? "it recovered, and has failed anew" : "the trouble goes on as a new incident",
+                now);
+    }
+
     private static AlertRecord resolved(AlertRecord.Builder alert, String reason, StateMoment now) {
         return alert.setPhase(AlertPhase.PHASE_RESOLVED)
                 .setResolvedAt(now)
@@ -354,17 +373,20 @@ final class AlertBook {
         List<Relation> relations = Stream.concat(
                         plan.relations().getOrDefault(CausePlan.trouble(alert), List.of()).stream(), stated.stream())
                 .toList();
-        AlertRecord.Builder after = alert.toBuilder()
-                .setSilencedBy(Silences.silencedBy(
-                        incidents.view(), alert, detection, incidents.now().getStateNanos()))
+        AlertRecord before = incidents.view().open().getOrDefault(alert.getId(), alert);
+        AlertRecord.Builder after = incidents.withEpisode(alert);
+        after.setSilencedBy(Silences.silencedBy(
+                        incidents.view(),
+                        after.build(),
+                        detection,
+                        incidents.now().getStateNanos()))
                 .setInhibitedBy(Stream.concat(stated.stream(), relations.stream())
                         .map(Relation::inhibitor)
                         .filter(inhibitor -> !inhibitor.isEmpty())
                         .findFirst()
                         .orElseGet(() -> outbox.inhibitedBy(alert)));
-        List<String> causes =
-                incidents.link(after, incidents.view().open().getOrDefault(alert.getId(), alert), relations);
-        incidents.diagnose(after);
+        List<String> causes = incidents.link(after, before, relations);
+        incidents.diagnose(after, before);
         round.add(after.build(), causes, relations);
     }
 

@@ -7,9 +7,10 @@ import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlView;
-import io.gossamer.control.Quotations;
 import io.gossamer.proto.AlertRecord;
+import io.gossamer.proto.AlertRecordOrBuilder;
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.proto.Episode;
 import io.gossamer.proto.NotificationState;
 import io.gossamer.proto.StateMoment;
 import io.gossamer.text.Severities;
@@ -50,6 +51,33 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
         }
     }
 
+    /** An episode that nothing tracks any more must not keep its alert from being sent. */
+    AlertRecord.Builder withEpisode(AlertRecord alert) {
+        Episode episode = plan.episodes().get(CausePlan.trouble(alert));
+        AlertRecord.Builder after = alert.toBuilder();
+        if (episode != null
+                && (episode.getNoticedUnixMillis() != alert.getEpisode().getNoticedUnixMillis()
+                        || !episode.getLeft().equals(alert.getEpisode().getLeft()))) {
+            after.clearDecisions(); // with the deadline of their holds
+        }
+        return episode != null ? after.setEpisode(episode) : plan.equals(CausePlan.NONE) ? after.clearEpisode() : after;
+    }
+
+    /** Whether an incident's text must follow its diagnosis at once, because a message is about to be written. */
+    boolean needsNewText(AlertRecord alert) {
+        return alert.getRule().equals(CausePlan.RULE)
+                && (isRediagnosed(withEpisode(alert), alert) || isUnwritten(alert));
+    }
+
+    private static boolean isRediagnosed(AlertRecordOrBuilder after, AlertRecord before) {
+        return after.getEpisode().getIncident().getDiagnosedNanos()
+                != before.getEpisode().getIncident().getDiagnosedNanos();
+    }
+
+    private boolean isUnwritten(AlertRecordOrBuilder alert) {
+        return !wasSent(alert) && now.getStateNanos() - alert.getFiringAt().getStateNanos() < UNWRITTEN_NANOS;
+    }
+
     /**
      * Records the alert's first cause, and returns the ids of all. The recorded one stays while the incidents name no other, as after a
      * change of leader.
@@ -59,11 +87,19 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
                 .flatMap(each ->
                         each instanceof Relation.ExplainedBy cause ? Stream.of(cause.alertId()) : Stream.empty())
                 .toList();
-        boolean settled = alert.hasClearSince() || alert.hasResolvedAt();
+        boolean settled = alert.hasClearSince()
+                || alert.hasResolvedAt()
+                || alert.getEpisode().hasHealthyNanos();
         boolean planned = plan.relations().getOrDefault(CausePlan.trouble(alert), List.of()).stream()
                 .anyMatch(Relation.ExplainedBy.class::isInstance);
+        boolean moved = before.getEpisode().hasIncident()
+                && alert.hasEpisode()
+                && !alert.getEpisode()
+                        .getIncident()
+                        .getKey()
+                        .equals(before.getEpisode().getIncident().getKey());
         // A link that only mirrors an inhibition ends with it.
-        boolean keeps = !planned && (settled || !before.getCauseId().equals(before.getInhibitedBy()));
+        boolean keeps = !planned && !moved && (settled || !before.getCauseId().equals(before.getInhibitedBy()));
         boolean anew = before.hasClearSince()
                 && before.getFlapping()
                 && now.getStateNanos() - before.getClearSince().getStateNanos() >= RECOVERED_NANOS;
@@ -89,52 +125,19 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
     }
 
     /** Records the diagnosis of an alert that leads an incident. A better one is sent as an update. */
-    void diagnose(AlertRecord.Builder alert) {
+    void diagnose(AlertRecord.Builder alert, AlertRecord before) {
         CauseSuspect diagnosis = plan.diagnoses().get(CausePlan.trouble(alert));
         if (diagnosis != null && diagnosis.getSerializedSize() > DIAGNOSIS_BYTES_MAX) {
             diagnosis = diagnosis.toBuilder().clearReasoning().build();
         }
         if (diagnosis != null && diagnosis.getSerializedSize() <= DIAGNOSIS_BYTES_MAX) {
-            record(alert, diagnosis);
+            record(alert, diagnosis, !before.hasCause() || isRediagnosed(alert, before));
         }
     }
 
-    private void record(AlertRecord.Builder alert, CauseSuspect diagnosis) {
-        CauseSuspect before = alert.getCause();
-        boolean holderFound = CausePlan.namesHolder(diagnosis) && !CausePlan.namesHolder(before);
-        boolean changed = holderFound
-                || !before.getSubject().equals(diagnosis.getSubject())
-                || !before.getIdentity().equals(diagnosis.getIdentity())
-                || !before.getMechanism().equals(diagnosis.getMechanism())
-                || (diagnosis.getSymptom().equals("errors")
-                        && !before.getSymptom().equals("errors"));
-        if (changed
-                && alert.hasCause()
-                && alert.getRule().equals(CausePlan.RULE)
-                && !Quotations.isSame(alert.getSummary(), ControlLimits.shortened(diagnosis.getSummary()))) {
-            // The text follows at the next evaluation, and the update must not go out before it.
-            alert.clearDescribedAt();
-            return;
-        }
-        // When one victim recovers before the others, an unclear incident is renamed, but has nothing new to say.
-        boolean stillUnclear = before.getKind().equals("unknown")
-                && diagnosis.getKind().equals("unknown")
-                && before.getSymptom().equals(diagnosis.getSymptom());
-        // Calls that hang fail sooner or later. That is no news, and nor are the failures with which the incident
-        // began.
-        boolean failsAsExpected = !holderFound
-                && (before.getLoss().endsWith(CausePlan.NO_ANSWER)
-                        || alert.getLabelsOrDefault("symptom", "").equals("errors"))
-                && before.getIdentity().equals(diagnosis.getIdentity())
-                && before.getMechanism().equals(diagnosis.getMechanism())
-                && before.getSubject().equals(diagnosis.getSubject());
-        if (changed
-                && !stillUnclear
-                && !failsAsExpected
-                && (alert.getRule().equals(CausePlan.RULE)
-                        ? alert.hasCause()
-                        : !diagnosis.getHeadline().isEmpty())
-                && wasSent(alert)) {
+    private void record(AlertRecord.Builder alert, CauseSuspect diagnosis, boolean changed) {
+        // Only an incident's text gives the cause. The alert about a culprit has said it from the start.
+        if (changed && !diagnosis.getHeadline().isEmpty() && wasSent(alert)) {
             // The outbox sends an alert again when it has grown.
             alert.setGrownAt(now);
         }
@@ -147,17 +150,15 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
 
     /** The text of a program's or a host's alert may never change, but its messages also state what users lose. */
     private boolean hasStaleLoss(AlertRecord.Builder alert, CauseSuspect diagnosis) {
-        boolean unwritten =
-                !wasSent(alert) && now.getStateNanos() - alert.getFiringAt().getStateNanos() < UNWRITTEN_NANOS;
         return !alert.getRule().equals(CausePlan.RULE)
                 && !alert.hasClearSince()
                 && !diagnosis.getLoss().isEmpty()
                 && !diagnosis.getLoss().equals(alert.getCause().getLoss())
-                && (unwritten || AlertBook.isDescriptionOld(alert, now));
+                && (isUnwritten(alert) || AlertBook.isDescriptionOld(alert, now));
     }
 
     /** A notification that is still waiting in its group will carry the latest text anyway. */
-    private static boolean wasSent(AlertRecord.Builder alert) {
+    private static boolean wasSent(AlertRecordOrBuilder alert) {
         return alert.getNotificationsList().stream()
                 .anyMatch(record -> !record.getReceiver().equals(Paging.LOG)
                         && record.getState() != NotificationState.NOTIFICATION_QUEUED);

@@ -42,7 +42,7 @@ abstract class AlertsList extends ReadVerb<AlertsReply> {
                     Cell.faint(alert.getId()),
                     alert.getState() == AlertState.FIRING && alert.getInhibited()
                             ? Cell.faint("inhibited")
-                            : Words.state(alert.getState()),
+                            : alert.getRecovering() ? Cell.of("recovering", Tone.WARN) : Words.state(alert.getState()),
                     Cell.of(Units.age(since(alert), page.now())),
                     Cell.of(alert.getSeverity()),
                     Cell.of(alert.getRule()),

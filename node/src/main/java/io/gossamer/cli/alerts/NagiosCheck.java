@@ -1,6 +1,5 @@
 package io.gossamer.cli.alerts;
 
-import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.AlertsReply;
 import io.gossamer.proto.StatusReply;
@@ -20,7 +19,7 @@ public record NagiosCheck(int exitCode, String line) {
                         && !alert.getSilenced()
                         && !alert.getInhibited()
                         && alert.getSeverity().equals("critical"))
-                .map(Alert::getSummary)
+                .map(alert -> (alert.getRecovering() ? "recovering: " : "") + alert.getSummary())
                 .toList();
         String performance = String.format(
                 Locale.ROOT,

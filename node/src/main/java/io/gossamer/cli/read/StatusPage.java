@@ -34,7 +34,12 @@ final class StatusPage {
         row(table, "mesh", mesh(reply));
         row(table, "members", members(reply.getMembers()));
         row(table, "links", links(reply.getLinks()));
-        row(table, "alerts", reply.getAlertsFiring() + " firing, " + reply.getAlertsPending() + " pending");
+        row(
+                table,
+                "alerts",
+                (reply.getAlertsFiring() - reply.getAlertsRecovering()) + " firing, "
+                        + (reply.getAlertsRecovering() == 0 ? "" : reply.getAlertsRecovering() + " recovering, ")
+                        + reply.getAlertsPending() + " pending");
         row(table, "servers", servers.map(ServerLines::summary).orElse(""));
         row(table, "raft", raft(reply.getRaft()));
         row(table, "self", self(reply.getSelf()));

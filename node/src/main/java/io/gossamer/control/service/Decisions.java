@@ -92,7 +92,7 @@ public final class Decisions {
     }
 
     /** 600 s as 10m, 5400 s as 1h30m. */
-    static String spoken(long nanos) {
+    public static String spoken(long nanos) {
         long seconds = Math.round(nanos / 1e9);
         long[] parts = {seconds / 86_400, seconds / 3_600 % 24, seconds / 60 % 60, seconds % 60};
         StringBuilder text = new StringBuilder();

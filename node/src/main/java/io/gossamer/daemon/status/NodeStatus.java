@@ -73,6 +73,7 @@ public final class NodeStatus {
                 .setMembers(MemberMapper.counts(view))
                 .setLinks(links.counts())
                 .setAlertsFiring(alerts.firing())
+                .setAlertsRecovering(alerts.recovering())
                 .setAlertsPending(alerts.pending())
                 .setRaft(RaftMapper.summary(view, raft))
                 .setSelf(health(view, storage))

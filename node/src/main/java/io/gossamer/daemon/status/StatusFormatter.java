@@ -58,12 +58,14 @@ public final class StatusFormatter {
 
     static String alertWords(AlertCounts alerts) {
         String firing =
-                switch (alerts.firing()) {
+                switch (alerts.present()) {
                     case 0 -> "no alert firing";
                     case 1 -> "1 alert firing";
-                    default -> alerts.firing() + " alerts firing";
+                    default -> alerts.present() + " alerts firing";
                 };
-        return alerts.silenced() == 0 ? firing : firing + ", " + alerts.silenced() + " silenced";
+        return firing
+                + (alerts.recovering() == 0 ? "" : ", " + alerts.recovering() + " recovering")
+                + (alerts.silenced() == 0 ? "" : ", " + alerts.silenced() + " silenced");
     }
 
     static String verdict(Facts facts) {
@@ -133,10 +135,10 @@ public final class StatusFormatter {
                         + ": it will recover or be declared unreachable within seconds");
             }
         }
-        if (facts.alerts().firing() > 0) {
-            problems.add((facts.alerts().firing() == 1
+        if (facts.alerts().present() > 0) {
+            problems.add((facts.alerts().present() == 1
                             ? "1 alert is firing"
-                            : facts.alerts().firing() + " alerts are firing")
+                            : facts.alerts().present() + " alerts are firing")
                     + ": see `gossamer alerts` for details");
         }
         blockedUdp(facts).ifPresent(problems::add);

@@ -4,7 +4,6 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.ServiceId;
 import java.util.List;
@@ -90,6 +89,11 @@ public record Cause(
                 .quoting(suspect.getDescription());
     }
 
+    /** When the finding itself began. The suspect's onset may be that of an earlier symptom. */
+    public long sinceMillis() {
+        return Math.max(locus.seenSinceMillis(), Timestamps.toMillis(suspect.getOnset()));
+    }
+
     public boolean isConfident() {
         return suspect.getConfidence().equals(HIGH);
     }
@@ -98,40 +102,6 @@ public record Cause(
     public boolean isStuckPool() {
         return suspect.getEvidenceList().stream()
                 .anyMatch(each -> each.getSignal().equals(STUCK_POOL_SIGNAL));
-    }
-
-    /** Whether it may be how the victims of an earlier cause look while they catch up, or once its evidence has faded. */
-    public boolean mayFollow(CauseSuspect earlier) {
-        boolean newFailure = locus.nature() == Locus.Nature.EXPLAINED
-                && Timestamps.toNanos(suspect.getOnset()) - Timestamps.toNanos(earlier.getOnset())
-                        > CauseThresholds.TRIGGER_NANOS;
-        boolean weak = Mechanism.of(suspect)
-                .map(mechanism ->
-                        Mechanism.of(earlier).filter(mechanism::mayFollow).isPresent())
-                .orElse(List.of(SERVICE, INSTANCE, DEPENDENCY).contains(suspect.getKind()) && !newFailure);
-        boolean deeper = locus.path().stream()
-                .takeWhile(entity -> !entity.equals(locus.entity()))
-                .anyMatch(entity -> entity.label().equals(earlier.getSubject()));
-        boolean same = suspect.getIdentity().equals(earlier.getIdentity())
-                && suspect.getMechanism().equals(earlier.getMechanism());
-        String address = locus.entity().label();
-        boolean named = locus.entity().is(Entity.Kind.ENDPOINT)
-                && earlier.getSubject().endsWith(address)
-                && !suspect.getSubject().endsWith(address);
-        return !named
-                && Mechanism.of(earlier)
-                        .filter(mechanism -> mechanism != Mechanism.CHANGED)
-                        .isPresent()
-                && weak
-                && !deeper
-                && !same;
-    }
-
-    /** Whether the culprit runs again and still fails. Only then does the evidence of an error speak of its process. */
-    public boolean failsAfterRestart() {
-        return Mechanism.of(suspect).equals(Optional.of(Mechanism.ERROR))
-                && suspect.getEvidenceList().stream()
-                        .anyMatch(each -> each.getSignal().equals(PROGRAM));
     }
 
     /** Whether the culprit says that it has run out of something. */

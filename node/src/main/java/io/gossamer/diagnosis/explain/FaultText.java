@@ -137,7 +137,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                     : subject + " is turned away: " + sentence(proof);
         }
         return switch (fault.mechanism()) {
-            case LOST -> subject + " is unreachable";
+            case LOST -> proof.value() == Observation.ANNOUNCED ? proof.quotation() : subject + " is unreachable";
             case STOPPED ->
                 subject
                         + (isLooping() ? " keeps restarting" : " has stopped")

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 /** Parts of sentences. Everything is bounded, because an explanation is replicated with its alert. */
 public final class Phrases {
     /** The length of an alert's summary. */
-    private static final int SUMMARY_MAX = 240;
+    public static final int SUMMARY_MAX = 240;
 
     private static final int QUOTATION_MIN = 80;
 

@@ -7,27 +7,22 @@ import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.diagnosis.explain.rules.Proof;
 import io.gossamer.diagnosis.explain.rules.Rule;
 import io.gossamer.diagnosis.explain.rules.Scene;
-import io.gossamer.diagnosis.explain.rules.SiteView;
 import io.gossamer.diagnosis.explain.rules.TracedRequests;
 import io.gossamer.diagnosis.explain.rules.Walk;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
-import io.gossamer.topology.ServiceId;
 import io.gossamer.topology.Topology;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Gives each symptom the best fault that the rules find, and joins the symptoms that have the same one. */
 public final class Ranking {
@@ -67,8 +62,7 @@ public final class Ranking {
         placed.forEach(complaint -> ranking.explain(complaint, placed));
         ranking.mergeWaits();
         ranking.causes.sort(Comparator.comparingDouble(cause -> -cause.suspect().getScore()));
-        return new Explanation(
-                List.copyOf(ranking.causes), ranking.components(placed, known.components()), known.facts());
+        return new Explanation(List.copyOf(ranking.causes), known.facts());
     }
 
     private boolean isPlaced(Complaint complaint) {
@@ -286,7 +280,8 @@ public final class Ranking {
                         + fault.support().proof().compareTo(Proof.SYMPTOM) / 10.0)
                 .addAllNodes(text.nodes())
                 .addAllEvidence(text.evidence());
-        if (complaint.entity().equals(fault.culprit())) {
+        if (complaint.entity().equals(fault.culprit())
+                && complaint.service().name().equals(fault.culprit().name())) {
             suspect.clearAffectedServices().clearLoss().clearLossSubject();
         }
         List<Entity> victims = new ArrayList<>(fault.path().stream()
@@ -320,62 +315,10 @@ public final class Ranking {
                         .filter(port -> port > 0)
                         .collect(Collectors.toSet()),
                 false,
-                new Locus(fault.culprit(), Locus.Nature.EXPLAINED, fault.path()));
-    }
-
-    /** Joins the groups of complaints whose requests reach the same entity. Those that are both traced are already grouped by their calls. */
-    private Map<ServiceId, Integer> components(List<Complaint> complaints, Map<ServiceId, Integer> known) {
-        Map<ServiceId, Integer> numbers = new HashMap<>(known);
-        Map<ServiceId, Set<Entity>> reaches = new TreeMap<>();
-        complaints.forEach(complaint -> reaches.computeIfAbsent(complaint.service(), first -> new HashSet<>())
-                .addAll(new SiteView(topology, complaint.entity()).reach()));
-        List<ServiceId> untraced = reaches.keySet().stream()
-                .filter(service -> !topology.isTraced(Entity.service(service)))
-                .toList();
-        for (ServiceId service : untraced) {
-            known.keySet()
-                    .forEach(other -> reaches.computeIfAbsent(
-                            other,
-                            first -> view(other).isOfCalls()
-                                    ? view(other).reach()
-                                    : topology.reach(Entity.service(other))));
-            Integer number = numbers.computeIfAbsent(service, first -> -1 - numbers.size());
-            reaches.forEach((other, reach) -> {
-                Integer joined = numbers.get(other);
-                if (joined != null
-                        && !joined.equals(number)
-                        && !areSeparateSites(service, other, complaints)
-                        && meet(service, reaches.getOrDefault(service, Set.of()), other, reach)) {
-                    numbers.replaceAll((each, own) -> own.equals(joined) ? number : own);
-                }
-            });
-        }
-        return numbers;
-    }
-
-    private SiteView view(ServiceId service) {
-        return new SiteView(topology, Entity.service(service));
-    }
-
-    /** Where calls are measured, it is not enough that a program could be behind a call of its host. */
-    private boolean meet(ServiceId one, Set<Entity> reach, ServiceId other, Set<Entity> otherReach) {
-        return !Collections.disjoint(reach, otherReach)
-                && (Stream.of(view(one), view(other)).noneMatch(view -> view.isOfCalls() || view.isOfStop())
-                        || !Collections.disjoint(
-                                view(one).sureReach(), view(other).sureReach())
-                        || !Collections.disjoint(view(one).openToGuesses(), otherReach)
-                        || !Collections.disjoint(view(other).openToGuesses(), reach));
-    }
-
-    /** A fault of their common server would have hit both at once. */
-    private boolean areSeparateSites(ServiceId one, ServiceId other, List<Complaint> complaints) {
-        return new HashSet<>(topology.resolve(Entity.service(one)))
-                        .equals(new HashSet<>(topology.resolve(Entity.service(other))))
-                && complaints.stream()
-                        .filter(first -> first.service().equals(one))
-                        .noneMatch(first -> complaints.stream()
-                                .anyMatch(second -> second.service().equals(other)
-                                        && Math.abs(first.onsetMillis() - second.onsetMillis())
-                                                <= CauseThresholds.SITES_APART_MILLIS_MAX));
+                new Locus(
+                        fault.culprit(),
+                        Locus.Nature.EXPLAINED,
+                        fault.path(),
+                        fault.proof().entity().is(Entity.Kind.TARGET) ? 0 : beganMillis));
     }
 }

@@ -3,7 +3,7 @@ package io.gossamer.diagnosis.source;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.notify.Digest;
 import io.gossamer.proto.HostCondition;

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.diagnosis.group.NetworkAlerts;
+import io.gossamer.diagnosis.incident.NetworkAlerts;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;

@@ -103,7 +103,7 @@ public final class Explainer {
                 .observe(Inquiry.EVER, facts);
         Hints.addTo(causes, new Drift(profile, hypotheses.baseline, explained), hypotheses, wanted);
         causes.sort(Comparator.comparingDouble(each -> -each.suspect().getScore()));
-        return Explanation.of(causes.stream().limit(SUSPECTS_MAX).toList(), facts);
+        return new Explanation(causes.stream().limit(SUSPECTS_MAX).toList(), facts);
     }
 
     /** A service that is alive and gets no work is a victim of whatever should bring that work. */

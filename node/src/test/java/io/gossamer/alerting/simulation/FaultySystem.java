@@ -52,7 +52,7 @@ final class FaultySystem {
     private final ServiceAlertConfig config;
     private final Clock clock;
     private final PaperMesh mesh;
-    private final RequestCounter counter;
+    private RequestCounter counter;
     private final Map<String, Origin> origins = new HashMap<>();
     /** By service, the failures that are due but have not filled a whole request yet. */
     private final Map<String, Double> owedFailures = new HashMap<>();
@@ -83,6 +83,13 @@ final class FaultySystem {
                                     || stack.name("api").equals(baseline.getService())))
                     .toList());
         }
+    }
+
+    /** A daemon keeps only its baselines. */
+    void restart() {
+        List<ServiceBaseline> stored = counter.baselines();
+        counter = new RequestCounter(() -> config, clock, Processes.UNKNOWN);
+        counter.restore(stored);
     }
 
     private static List<ServiceBaseline> learn(ServiceAlertConfig config) {
@@ -225,7 +232,27 @@ final class FaultySystem {
                     };
             own.forEach(condition -> found.putIfAbsent(condition.getRule() + condition.getId(), condition.build()));
         }
+        dependants(stack, role).forEach(condition -> found.put(condition.getRule(), condition.build()));
         return List.copyOf(found.values());
+    }
+
+    /** The worker may be noticed before its database is. The timer's unit stays failed until its next run. */
+    private List<HostCondition.Builder> dependants(Stack stack, String role) {
+        List<HostCondition.Builder> found = new ArrayList<>();
+        for (Fault fault : scenario.faults) {
+            if (scenario.dependants
+                    && role.equals("spare")
+                    && fault.stack().equals(stack)
+                    && fault.kind() == Kind.DATABASE_CRASH) {
+                if (second >= fault.start() + 6 && second < fault.end() + 20) {
+                    found.add(ofProgram(HostRule.PROGRAM_CRASH_LOOP, stack.name("worker"), stack.name(role)));
+                }
+                if (second >= fault.start() + 45 && second < fault.end() + 60) {
+                    found.add(ofProgram(HostRule.UNIT_FAILED, stack.name("report"), stack.name(role)));
+                }
+            }
+        }
+        return found;
     }
 
     private static List<HostCondition.Builder> ofFirstHost(Fault fault, String host) {

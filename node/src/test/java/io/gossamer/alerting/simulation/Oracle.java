@@ -13,6 +13,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Judges what the receivers got. It knows only the injected faults and the user's settings. */
 final class Oracle {
@@ -26,6 +28,15 @@ final class Oracle {
     private static final int TOGETHER_SECONDS = 60;
     /** A window, the time for which an alert goes on firing, and a group's interval. */
     private static final int RESOLUTION_SECONDS = 90 + 60 + 40;
+
+    /** An episode ends after 15 s, which the counts show a step or two later. */
+    private static final int GAP_SECONDS = 24;
+
+    /** The figures of a page settle within this time of the first failure. */
+    private static final int SETTLED_SECONDS = 70;
+
+    /** The counts reach the leader every 10 s, and a group waits for 5 s. */
+    private static final int NOTICED_SECONDS = 22;
 
     /**
      * Something that its receivers must hear of.
@@ -60,10 +71,12 @@ final class Oracle {
         for (Outage outage : oracle.outages()) {
             oracle.receivers(outage).forEach(receiver -> oracle.checkReached(outage, receiver));
             oracle.checkEscalated(outage);
+            oracle.receivers(outage).forEach(receiver -> oracle.checkPagedAnew(outage, receiver));
         }
         for (Inbox inbox : mesh.inboxes) {
             oracle.checkWokenOnce(inbox);
             oracle.checkResolved(inbox);
+            oracle.checkNotWokenAfterRepair(inbox);
         }
         return oracle.violations;
     }
@@ -123,6 +136,7 @@ final class Oracle {
 
     private boolean isOwed(Outage outage, String receiver, int second) {
         return outage.lasts().test(second)
+                && !scenario.isRestarting(second)
                 && scenario.silences.stream()
                         .noneMatch(silence -> silence.period().has(second)
                                 && silence.value().equals(outage.labels().get(silence.label())))
@@ -155,7 +169,8 @@ final class Oracle {
         boolean plain = faultsOf(outage.stack()).size() == 1
                 && scenario.analysis != Analysis.WRONG
                 && !scenario.sharedProxy
-                && scenario.failovers.isEmpty();
+                && scenario.failovers.isEmpty()
+                && scenario.restarts.isEmpty();
         int deadline = plain ? USUAL_SECONDS : DEADLINE_SECONDS;
         Inbox inbox = mesh.inbox(receiver);
         Map<String, Entry> open = new HashMap<>();
@@ -182,7 +197,8 @@ final class Oracle {
     /** An analysis that connects two faults is believed, unless sites fail well after each other. */
     private boolean needsItsOwnPage(Stack stack) {
         List<Fault> own = faultsOf(stack);
-        return (scenario.analysis != Analysis.WRONG && !scenario.sharedProxy)
+        return scenario.analysis == Analysis.RIGHT
+                || (scenario.analysis != Analysis.WRONG && !scenario.sharedProxy)
                 || (own.size() == 1
                         && own.get(0).kind() != Kind.LOG_FLOOD
                         && scenario.faults.stream()
@@ -190,6 +206,78 @@ final class Oracle {
                                 .allMatch(other -> other.kind() != Kind.LOG_FLOOD
                                         && other.start() + other.failureLag() + TOGETHER_SECONDS
                                                 < own.get(0).start()));
+    }
+
+    /** Property 5. Whatever is open or acknowledged, trouble that returns or becomes much worse wakes its receivers again. */
+    private void checkPagedAnew(Outage outage, String receiver) {
+        String site = outage.labels().getOrDefault("service", "");
+        if (site.isEmpty() || !outage.isCritical() || !needsItsOwnPage(outage.stack())) {
+            return;
+        }
+        for (Fault fault : faultsOf(outage.stack())) {
+            int failing = fault.start() + fault.failureLag();
+            int severe = failing + fault.severeAfter();
+            boolean fresh = fault.severeAfter() == 0
+                    && (always(failing - GAP_SECONDS, failing, second -> isSeenHealthy(site, second))
+                            || followsAnotherReason(fault));
+            boolean worse = always(severe - SETTLED_SECONDS, severe, second -> isSeenMild(site, second));
+            int since = worse ? severe : fault.start();
+            if (fault.hurts(site)
+                    && (fresh || worse)
+                    && severe + DEADLINE_SECONDS <= fault.end()
+                    && always(severe, severe + DEADLINE_SECONDS, second -> isOwed(outage, receiver, second))
+                    && mesh.inbox(receiver).pages().stream()
+                            .noneMatch(page -> page.isCritical()
+                                    && isAbout(page, outage.stack())
+                                    && page.second() >= since
+                                    && page.second() <= severe + DEADLINE_SECONDS)) {
+                violations.add("5: %s was not woken for %s, which %s at %d s"
+                        .formatted(receiver, site, worse ? "became much worse" : "failed anew", severe));
+            }
+        }
+    }
+
+    private static boolean always(int from, int to, IntPredicate condition) {
+        return IntStream.range(from, to).allMatch(condition);
+    }
+
+    private boolean isSeenHealthy(String site, int second) {
+        return scenario.failedShare(site, second) == 0 && !scenario.isRestarting(second);
+    }
+
+    private boolean isSeenMild(String site, int second) {
+        double share = scenario.failedShare(site, second);
+        return share > 0 && share < 0.5 && !scenario.isRestarting(second);
+    }
+
+    /** However short the gap, a right analysis tells two kinds of fault apart. */
+    private boolean followsAnotherReason(Fault fault) {
+        List<Fault> others = faultsOf(fault.stack()).stream()
+                .filter(other -> !other.equals(fault))
+                .toList();
+        return scenario.analysis == Analysis.RIGHT
+                && others.stream().allMatch(other -> other.end() <= fault.start() && !areAlike(other, fault));
+    }
+
+    /** Each pair shows the same finding about the same program. */
+    private static boolean areAlike(Fault one, Fault other) {
+        return one.kind() == other.kind()
+                || Stream.of(Set.of(Kind.DISK_FULL, Kind.DATABASE_FULL), Set.of(Kind.QUEUES_FULL, Kind.DATABASE_HANG))
+                        .anyMatch(pair -> pair.containsAll(List.of(one.kind(), other.kind())));
+    }
+
+    /** Property 6. */
+    private void checkNotWokenAfterRepair(Inbox inbox) {
+        for (Stack stack : scenario.stacks) {
+            if (isUndisturbed(stack) && scenario.failovers.isEmpty()) {
+                int repair = faultsOf(stack).get(0).end();
+                inbox.pages().stream()
+                        .filter(page -> page.isCritical() && isAbout(page, stack))
+                        .filter(page -> page.second() > repair + NOTICED_SECONDS)
+                        .forEach(page -> violations.add("6: %s was woken at %d s by what was repaired at %d s"
+                                .formatted(inbox.name(), page.second(), repair)));
+            }
+        }
     }
 
     private static boolean hasOwnPage(Outage outage, Inbox inbox) {
@@ -237,15 +325,15 @@ final class Oracle {
     private boolean isUndisturbed(Stack stack) {
         return scenario.analysis == Analysis.RIGHT
                 && faultsOf(stack).size() == 1
-                && (!scenario.sharedProxy || scenario.faults.size() == 1)
+                && scenario.restarts.isEmpty()
                 && scenario.breakdowns.isEmpty()
                 && scenario.silences.isEmpty()
                 && scenario.inhibitions.stream().noneMatch(rule -> rule.target().equals(stack));
     }
 
     /**
-     * Property 3. A warning that becomes critical is the same alert. Where a user's route keeps the incident from a receiver, or the
-     * cause has just been repaired, that rise arrives as another alert, and wakes nobody who would not have been woken by the rise.
+     * Property 3. A warning that becomes critical is the same alert, and an outage that becomes much worse is a second one. Where a
+     * user's route keeps the incident from a receiver, a rise arrives as another alert, and wakes nobody whom the rise would not have woken.
      */
     private void checkWokenOnce(Inbox inbox) {
         for (Stack stack : scenario.stacks) {
@@ -257,18 +345,29 @@ final class Oracle {
                     .filter(page -> isAbout(page, stack))
                     .map(Entry::isCritical)
                     .toList();
-            boolean afterRepair = inbox.pages().stream()
-                    .filter(page -> isAbout(page, stack) && page.isCritical())
-                    .allMatch(page -> faultsOf(stack).stream().allMatch(fault -> page.second() >= fault.end()));
-            boolean rose = (!scenario.diversions.isEmpty() || afterRepair) && critical.equals(List.of(false, true));
-            if (alerts.size() > 1 && !rose && isUndisturbed(stack)) {
+            boolean rose = !scenario.diversions.isEmpty() && critical.equals(List.of(false, true));
+            boolean worsens = worsens(stack)
+                    && (critical.indexOf(true) == 0
+                            || critical.stream().filter(each -> each).count() == 2);
+            if (alerts.size() > (worsens ? 2 : 1) && !rose && isUndisturbed(stack)) {
                 violations.add("3: %s was woken by %d alerts for one fault of %s"
                         .formatted(inbox.name(), alerts.size(), stack.id()));
             }
         }
     }
 
-    /** Property 4. */
+    private boolean worsens(Stack stack) {
+        return faultsOf(stack).stream().anyMatch(fault -> fault.severeAfter() > 0 && fault.severeAfter() < Fault.NEVER);
+    }
+
+    private boolean isFollowedByPage(Entry end, Stack stack) {
+        return mesh.inboxes.stream()
+                .flatMap(inbox -> inbox.pages().stream())
+                .anyMatch(page ->
+                        isAbout(page, stack) && page.isCritical() && Math.abs(page.second() - end.second()) <= 40);
+    }
+
+    /** Property 4. A page that a new one replaces ends as "not recovered". */
     private void checkResolved(Inbox inbox) {
         if (inbox.hasOpenAlerts()) {
             violations.add("4: %s never heard that %s ended".formatted(inbox.name(), inbox.openIds()));
@@ -278,6 +377,9 @@ final class Oracle {
                     .filter(stack -> isAbout(end, stack))
                     .toList();
             if (end.isFiring() || named.size() != 1 || !isUndisturbed(named.get(0))) {
+                continue;
+            }
+            if (end.alert().getLapsed() && worsens(named.get(0)) && isFollowedByPage(end, named.get(0))) {
                 continue;
             }
             int repair = faultsOf(named.get(0)).get(0).end();

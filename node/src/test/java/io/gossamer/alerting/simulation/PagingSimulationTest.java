@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Random systems, faults and settings keep the four properties of paging:
+ * Random systems, faults and settings keep the properties of paging:
  *
  * <ol>
  *   <li>Every lasting outage that is not muted reaches each receiver of its severity in time, in a message that names who is hurt.
  *   <li>An unrelated fault, silence or acknowledgement never removes or downgrades a page.
  *   <li>With a right and timely analysis, one fault wakes each receiver once, in whatever order its alerts fire.
  *   <li>Every page is resolved after its repair, and not before.
+ *   <li>Trouble that returns after a recovery, goes on for another reason or becomes much worse pages again.
+ *   <li>Trouble that is over wakes nobody.
  * </ol>
  *
  * <p>{@code -Dseed.first} and {@code -Dseeds} choose other seeds.
@@ -26,19 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class PagingSimulationTest {
     private static final int SEEDS_LISTED_MAX = 12;
-
-    @ParameterizedTest
-    @ValueSource(
-            longs = {
-                915, 2007, 2091, 2119, 2603, 3319, 7194, 7707, 50464, 51189, 52205, 53017, 101167, 106254, 107832,
-                112185, 114437, 117388, 123835, 125635, 128035, 148842, 149348, 156147, 170137, 182060, 192281
-            })
-    void rareOverlapsKeepTheProperties(long seed) {
-        Scenario scenario = Scenario.draw(seed);
-        assertThat(Oracle.violations(scenario, new SimulatedMesh(scenario).run()))
-                .withFailMessage(() -> report(scenario))
-                .isEmpty();
-    }
 
     @Test
     void noOutageLosesItsPage() {

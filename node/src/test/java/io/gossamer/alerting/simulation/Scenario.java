@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 /** A small system, what goes wrong with it, and what its users have set. Times are seconds from the start. */
 final class Scenario {
     static final List<String> STACKS = List.of("x", "y", "z");
+    static final int RESTART_SECONDS = 8;
 
     /** Sites that call one service, which uses one database. Every name in it ends with a dash and its id. */
     record Stack(String id, int siteCount, boolean hasTarget) {
@@ -29,16 +30,32 @@ final class Scenario {
         QUEUES_FULL,
         LOSSY_LINK,
         HOST_LOST,
-        LOG_FLOOD
+        LOG_FLOOD,
+        /** The database rejects writes. Like a hang, that raises no alert on its host. */
+        DATABASE_FULL,
+        DATABASE_HANG
     }
 
     /**
      * @param alertLag until a host reports it
      * @param failureLag until requests fail
-     * @param severeAfter until 90% of the requests fail; before that, 12% do
+     * @param severeAfter until 90% of the requests fail
+     * @param mildShare of the requests that fail before that
      */
-    record Fault(Kind kind, Stack stack, int start, int end, int alertLag, int failureLag, int severeAfter) {
+    record Fault(
+            Kind kind,
+            Stack stack,
+            int start,
+            int end,
+            int alertLag,
+            int failureLag,
+            int severeAfter,
+            double mildShare) {
         static final int NEVER = 100_000;
+
+        Fault(Kind kind, Stack stack, int start, int end, int alertLag, int failureLag, int severeAfter) {
+            this(kind, stack, start, end, alertLag, failureLag, severeAfter, 0.12);
+        }
 
         boolean isOn(int second) {
             return second >= start && second < end;
@@ -58,7 +75,7 @@ final class Scenario {
             if (!hurts(service) || !isOn(second) || second < start + failureLag) {
                 return 0;
             }
-            return second >= start + failureLag + severeAfter ? 0.9 : 0.12;
+            return second >= start + failureLag + severeAfter ? 0.9 : mildShare;
         }
     }
 
@@ -70,7 +87,9 @@ final class Scenario {
         /** It never finishes. */
         ABSENT,
         /** It blames every symptom on the first fault. */
-        WRONG
+        WRONG,
+        /** It goes on blaming the first fault of each system after that has ended. */
+        STALE
     }
 
     record Period(int start, int end) {
@@ -99,7 +118,14 @@ final class Scenario {
     final List<Integer> acknowledgements = new ArrayList<>();
 
     final List<Integer> failovers = new ArrayList<>();
+
+    /** At each of these times, every daemon restarts, and is away for {@link #RESTART_SECONDS}. */
+    final List<Integer> restarts = new ArrayList<>();
+
     Analysis analysis = Analysis.RIGHT;
+
+    /** Whether a worker keeps crashing, and a timer's unit fails, while their database is down. */
+    boolean dependants;
     /** Whether all sites are behind one proxy, so that an analysis finds them connected. */
     boolean sharedProxy;
 
@@ -124,11 +150,31 @@ final class Scenario {
         if (random.nextInt(4) > 0) {
             drawn.drawSettings(random);
         }
+        drawn.dependants = random.nextInt(3) == 0;
+        if (random.nextInt(3) == 0) {
+            drawn.faults.add(sequel(pick(drawn.faults, random), random));
+        }
+        if (random.nextInt(6) == 0) {
+            drawn.restarts.add(20 + random.nextInt(drawn.lastRepair()));
+        }
         return drawn;
+    }
+
+    /** A fault of the same system that follows a repair. Half of them hit the database. */
+    private static Fault sequel(Fault earlier, SplittableRandom random) {
+        int start = earlier.end() + 10 + random.nextInt(random.nextBoolean() ? 30 : 120);
+        List<Kind> kinds = random.nextBoolean()
+                ? List.of(Kind.DATABASE_CRASH, Kind.DATABASE_FULL, Kind.DATABASE_HANG)
+                : List.of(Kind.values());
+        return new Fault(pick(kinds, random), earlier.stack(), start, start + 210 + random.nextInt(100), 0, 0, 0);
     }
 
     private static Fault fault(Stack stack, boolean first, SplittableRandom random) {
         int start = 20 + (first ? 0 : random.nextInt(random.nextBoolean() ? 40 : 240));
+        if (random.nextInt(10) == 0) {
+            Kind kind = pick(List.of(Kind.SITE_BUG, Kind.DATABASE_FULL, Kind.DATABASE_HANG), random);
+            return new Fault(kind, stack, start, start + 4 + random.nextInt(14), 0, 0, 0);
+        }
         return new Fault(
                 pick(List.of(Kind.values()), random),
                 stack,
@@ -136,7 +182,8 @@ final class Scenario {
                 start + 100 + random.nextInt(300),
                 random.nextBoolean() ? 0 : random.nextInt(60),
                 random.nextBoolean() ? 0 : random.nextInt(90),
-                pick(List.of(0, 0, 0, 40 + random.nextInt(80), Fault.NEVER), random));
+                pick(List.of(0, 0, 0, 40 + random.nextInt(80), Fault.NEVER), random),
+                random.nextBoolean() ? 0.12 : 0.4);
     }
 
     private void drawSettings(SplittableRandom random) {
@@ -202,23 +249,28 @@ final class Scenario {
         return share;
     }
 
+    boolean isRestarting(int second) {
+        return restarts.stream().anyMatch(at -> second >= at && second < at + RESTART_SECONDS);
+    }
+
     int lastRepair() {
         return faults.stream().mapToInt(Fault::end).max().orElse(0);
     }
 
     @Override
     public String toString() {
-        return "seed %d, analysis %s%s%n  %s%n  %s %s %s %s, acknowledged at %s, new leader at %s"
+        return "seed %d, analysis %s%s%n  %s%n  %s %s %s %s, acknowledged at %s, new leader at %s, restart at %s"
                 .formatted(
                         seed,
                         analysis,
-                        sharedProxy ? ", shared proxy" : "",
+                        (sharedProxy ? ", shared proxy" : "") + (dependants ? ", dependants" : ""),
                         String.join("\n  ", faults.stream().map(Fault::toString).toList()),
                         silences,
                         diversions,
                         inhibitions,
                         breakdowns,
                         acknowledgements,
-                        failovers);
+                        failovers,
+                        restarts);
     }
 }

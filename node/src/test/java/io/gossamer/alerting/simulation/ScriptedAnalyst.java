@@ -9,16 +9,19 @@ import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.Locus;
 import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.group.CauseDetector;
-import io.gossamer.diagnosis.group.Findings;
-import io.gossamer.diagnosis.group.SymptomAlerts;
+import io.gossamer.diagnosis.explain.Reach;
+import io.gossamer.diagnosis.incident.Analyst;
+import io.gossamer.diagnosis.incident.Findings;
+import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
+import io.gossamer.topology.Facts;
 import io.gossamer.topology.ServiceId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +29,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Explains symptoms from the injected faults, as well and as soon as the scenario says. */
-final class ScriptedAnalyst implements CauseDetector.Analyst {
+final class ScriptedAnalyst implements Analyst {
     private static final int PERIOD_SECONDS = 4;
     private static final int LATE_SECONDS = 50;
 
@@ -44,17 +48,13 @@ final class ScriptedAnalyst implements CauseDetector.Analyst {
     }
 
     @Override
-    public void watch(List<AlertRecord> symptoms) {
+    public void watch(Request request) {
         int now = clock.getAsInt();
-        if (symptoms.isEmpty() || scenario.analysis == Analysis.ABSENT) {
+        if (request.isEmpty() || scenario.analysis == Analysis.ABSENT) {
             findings = Findings.NONE;
             running = Optional.empty();
         } else if (running.isEmpty()) {
-            Set<String> examined = symptoms.stream()
-                    .filter(alert -> SymptomAlerts.isFiring(alert) || !SymptomAlerts.isSymptom(alert))
-                    .map(AlertRecord::getId)
-                    .collect(Collectors.toSet());
-            running = Optional.of(findings.next(examined, explain(symptoms, now), 0));
+            running = Optional.of(findings.next(request, explain(request, now), now * 1_000_000_000L));
             readyAt = now + (scenario.analysis == Analysis.LATE ? LATE_SECONDS : PERIOD_SECONDS / 2);
         } else if (now >= readyAt) {
             findings = running.get();
@@ -67,32 +67,54 @@ final class ScriptedAnalyst implements CauseDetector.Analyst {
         return findings;
     }
 
-    private Explanation explain(List<AlertRecord> symptoms, int now) {
-        Map<ServiceId, Integer> components = new HashMap<>();
+    private Explanation explain(Request request, int now) {
+        Map<String, Reach> reach = new HashMap<>();
         Map<Fault, List<AlertRecord>> blamed = new LinkedHashMap<>();
-        for (AlertRecord symptom : symptoms) {
+        for (AlertRecord symptom : Stream.concat(request.symptoms().stream(), request.programs().stream())
+                .toList()) {
             String name = SymptomAlerts.service(symptom).name();
-            int stack = Scenario.STACKS.indexOf(name.substring(name.length() - 1));
-            components.put(
-                    SymptomAlerts.service(symptom),
-                    name.startsWith("mailer") && !scenario.connectedMailer
-                            ? 10 + stack
-                            : scenario.sharedProxy ? 0 : stack);
+            reach.put(SymptomAlerts.id(symptom), reach(symptom, name));
             scenario.faults.stream()
                     .filter(fault -> fault.start() <= now && scenario.analysis != Analysis.EMPTY)
-                    .filter(fault -> scenario.analysis == Analysis.WRONG || shows(fault, symptom, name))
-                    .min(Comparator.comparing((Fault fault) -> !fault.isOn(now))
-                            .thenComparingInt(fault -> fault.isOn(now) ? fault.start() : -fault.end()))
+                    .filter(fault -> (scenario.analysis == Analysis.WRONG
+                                    && request.symptoms().contains(symptom))
+                            || shows(fault, symptom, name))
+                    .min(Comparator.comparing((Fault fault) -> !seemsOn(fault, now))
+                            .thenComparingInt(fault -> seemsOn(fault, now) ? fault.start() : -fault.end()))
                     .ifPresent(fault -> blamed.computeIfAbsent(fault, first -> new ArrayList<>())
                             .add(symptom));
         }
         List<Cause> causes = new ArrayList<>();
         blamed.forEach((fault, own) -> causes.add(cause(fault, own, now)));
-        for (Cause cause : causes) {
-            components.putIfAbsent(
-                    cause.service(), components.get(ServiceId.of(cause.suspect().getAffectedServices(0))));
+        return new Explanation(causes, new Facts(), reach);
+    }
+
+    /** Behind a shared proxy, a site seems to call the services of every system. */
+    private Reach reach(AlertRecord symptom, String name) {
+        String id = name.substring(name.length() - 2);
+        Entity own = SymptomAlerts.entity(symptom);
+        Set<Entity> sure = new HashSet<>(Set.of(own));
+        Set<Entity> likely = new HashSet<>();
+        if (name.startsWith("shop") || name.startsWith("blog")) {
+            sure.addAll(List.of(
+                    Entity.service("api" + id),
+                    Entity.instance("host" + id, "app" + id),
+                    Entity.instance("spare" + id, "app" + id),
+                    Entity.instance("host" + id, "proxy")));
+            scenario.stacks.stream()
+                    .filter(stack -> scenario.sharedProxy)
+                    .forEach(stack -> likely.add(Entity.service(stack.name("api"))));
         }
-        return new Explanation(causes, components);
+        if (!name.startsWith("mailer") || scenario.connectedMailer) {
+            sure.add(Entity.instance("host" + id, "db" + id));
+        }
+        likely.addAll(sure);
+        boolean site = name.startsWith("shop") || name.startsWith("blog");
+        return new Reach(site ? Set.of(own, Entity.instance("host" + id, "proxy")) : Set.of(own), likely, sure);
+    }
+
+    private boolean seemsOn(Fault fault, int now) {
+        return fault.isOn(now) || scenario.analysis == Analysis.STALE;
     }
 
     private static boolean shows(Fault fault, AlertRecord symptom, String name) {
@@ -100,6 +122,9 @@ final class ScriptedAnalyst implements CauseDetector.Analyst {
         return switch (symptom.getRule()) {
             case "error_flood" -> fault.kind() == Kind.LOG_FLOOD && name.equals(stack.name("mailer"));
             case "program_stuck" -> fault.kind() == Kind.QUEUES_FULL && name.equals(stack.name("app"));
+            case "program_down" -> false;
+            case "program_crash_loop", "unit_failed" ->
+                fault.kind() == Kind.DATABASE_CRASH && name.endsWith(stack.name(""));
             case "target_down" -> name.equals(stack.name("home")) && fault.hurts(stack.name("shop"));
             default -> fault.hurts(name);
         };
@@ -140,8 +165,8 @@ final class ScriptedAnalyst implements CauseDetector.Analyst {
                         .setMechanism(
                                 switch (fault.kind()) {
                                     case LOG_FLOOD -> "error";
-                                    case DISK_FULL -> "limit";
-                                    case QUEUES_FULL -> "no_answer";
+                                    case DISK_FULL, DATABASE_FULL -> "limit";
+                                    case QUEUES_FULL, DATABASE_HANG -> "no_answer";
                                     default -> "crashed";
                                 });
             }
@@ -156,7 +181,7 @@ final class ScriptedAnalyst implements CauseDetector.Analyst {
                 Phrases.summarise(suspect).build(),
                 ServiceId.of(suspect.getService()),
                 symptoms.stream().collect(Collectors.toMap(SymptomAlerts::id, symptom -> 1.0)),
-                fault.isOn(now),
+                seemsOn(fault, now),
                 true,
                 loss,
                 Set.of(),

@@ -17,7 +17,7 @@ import io.gossamer.control.ControlState;
 import io.gossamer.control.StateTime;
 import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.DiagnosisConfig;
-import io.gossamer.diagnosis.group.CauseDetector;
+import io.gossamer.diagnosis.incident.CauseDetector;
 import io.gossamer.host.alerts.ReportingHosts;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.model.Tally;
@@ -56,8 +56,13 @@ final class SimulatedMesh implements Clock {
     private static final int CALM_TICK_SECONDS = 6;
     private static final long SECOND = 1_000_000_000L;
     private static final List<String> BUILT_IN = List.of(Rules.NODE_UNREACHABLE, Rules.LINK_LOSS, Rules.TARGET_DOWN);
-    private static final List<HostRule> OF_HOSTS =
-            List.of(HostRule.HOST_DISK_FULL, HostRule.PROGRAM_DOWN, HostRule.PROGRAM_STUCK, HostRule.ERROR_FLOOD);
+    private static final List<HostRule> OF_HOSTS = List.of(
+            HostRule.HOST_DISK_FULL,
+            HostRule.PROGRAM_DOWN,
+            HostRule.PROGRAM_STUCK,
+            HostRule.ERROR_FLOOD,
+            HostRule.PROGRAM_CRASH_LOOP,
+            HostRule.UNIT_FAILED);
 
     private record Settings(GossamerConfig config, Routing routing) {}
 
@@ -202,6 +207,9 @@ final class SimulatedMesh implements Clock {
         while (second < repaired + RECOVERY_SECONDS_MAX && (second < repaired || isBusy())) {
             second += TICK_SECONDS;
             act();
+            if (scenario.isRestarting(second)) {
+                continue;
+            }
             system.step(second, monitor, hosts);
             if (second - changedSecond <= EAGER_SECONDS || second % CALM_TICK_SECONDS == 0) {
                 monitor.evaluate();
@@ -253,7 +261,10 @@ final class SimulatedMesh implements Clock {
                     .distinct()
                     .forEach(id -> commit(stamp -> Commands.acknowledge(stamp, id, "me", "")));
         }
-        if (scenario.failovers.stream().anyMatch(this::isNow)) {
+        if (scenario.restarts.stream().anyMatch(at -> isNow(at + Scenario.RESTART_SECONDS - 1))) {
+            system.restart();
+            replaceLeader();
+        } else if (scenario.failovers.stream().anyMatch(this::isNow)) {
             replaceLeader();
         }
     }

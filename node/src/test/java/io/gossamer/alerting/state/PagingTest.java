@@ -101,7 +101,7 @@ class PagingTest {
         Map<String, List<Relation>> relations = new HashMap<>();
         held.forEach(trouble -> relations.put(trouble, List.of(new Relation.Awaits("an analysis"))));
         causes.forEach((trouble, cause) -> relations.put(trouble, List.of(new Relation.ExplainedBy(cause))));
-        return new CausePlan(PagingLimits.CAUSE_WAIT, relations, victims, Map.of(), severities);
+        return new CausePlan(PagingLimits.CAUSE_WAIT, relations, victims, Map.of(), severities, Map.of(), Set.of());
     }
 
     private void linkedPair(String symptomTeam) {
@@ -306,51 +306,35 @@ class PagingTest {
     }
 
     @Test
-    void onlyAChangedDiagnosisIsSentAgain() {
-        assertThat(resent(
-                        "db latency",
-                        "db latency",
-                        "db errors",
-                        "db latency",
-                        "stock latency",
-                        "stock hang",
-                        "stock errors"))
-                .containsExactly(false, false, true, false, true, false, false);
-    }
-
-    @Test
-    void theFailuresWithWhichAnIncidentBeganAreNoNewsLater() {
-        assertThat(resent("db errors", "db latency", "db errors", "stock errors"))
-                .containsExactly(false, false, false, true);
-    }
-
-    @Test
-    void aHolderThatIsFoundAfterTheFirstPageIsSentOnce() {
-        assertThat(resent("db errors", "db holder errors", "db holder errors")).containsExactly(false, true, false);
-    }
-
-    private List<Boolean> resent(String... diagnoses) {
-        AlertRecord.Builder cause = AlertRecord.newBuilder()
-                .setId("c")
-                .setRule(CausePlan.RULE)
-                .putLabels("symptom", diagnoses[0].split(" ")[1]);
-        cause.addNotificationsBuilder().setState(NotificationState.NOTIFICATION_SENT);
+    void anIncidentIsSentAgainOnlyIfItsTrackedCauseWasReplaced() {
+        AlertRecord.Builder incident = AlertRecord.newBuilder().setRule(CausePlan.RULE);
+        incident.getCauseBuilder().setHeadline("first");
+        incident.addNotificationsBuilder().setState(NotificationState.NOTIFICATION_SENT);
         List<Boolean> resent = new ArrayList<>();
-        for (String diagnosis : diagnoses) {
-            CauseSuspect suspect = CauseSuspect.newBuilder()
-                    .setSubject(diagnosis.substring(0, diagnosis.indexOf(' ')))
-                    .setSymptom(diagnosis.endsWith("errors") ? "errors" : "latency")
-                    .setLoss(diagnosis.endsWith("hang") ? "calls" + CausePlan.NO_ANSWER : "")
-                    .addEvidence(CauseSuspect.Evidence.newBuilder()
-                            .setSignal(diagnosis.contains("holder") ? CausePlan.HOLDER_SIGNAL : "calls"))
-                    .build();
+        for (long diagnosedNanos : List.of(0L, 7L, 7L)) {
             StateMoment now = StateMoment.newBuilder().setStateNanos(++second).build();
-            CausePlan plan = new CausePlan(
-                    Duration.ZERO, Map.of(), Map.of(), Map.of(CausePlan.trouble(cause), suspect), Map.of());
-            new IncidentRecords(plan, state.view(), now).diagnose(cause.setDescribedAt(now));
-            resent.add(cause.getGrownAt().equals(now));
+            CausePlan plan = diagnosing(
+                    incident,
+                    CauseSuspect.newBuilder()
+                            .setHeadline("other words " + second)
+                            .build());
+            AlertRecord before = incident.build();
+            incident.getEpisodeBuilder().getIncidentBuilder().setDiagnosedNanos(diagnosedNanos);
+            new IncidentRecords(plan, state.view(), now).diagnose(incident.setDescribedAt(now), before);
+            resent.add(incident.getGrownAt().equals(now));
         }
-        return resent;
+        assertThat(resent).containsExactly(false, true, false);
+    }
+
+    private static CausePlan diagnosing(AlertRecord.Builder alert, CauseSuspect suspect) {
+        return new CausePlan(
+                Duration.ZERO,
+                Map.of(),
+                Map.of(),
+                Map.of(CausePlan.trouble(alert), suspect),
+                Map.of(),
+                Map.of(),
+                Set.of());
     }
 
     @Test
@@ -360,14 +344,13 @@ class PagingTest {
         down.getCauseBuilder().setLoss("67%");
         down.addNotificationsBuilder().setState(NotificationState.NOTIFICATION_SENT);
         CauseSuspect present = CauseSuspect.newBuilder().setLoss("100%").build();
-        CausePlan plan =
-                new CausePlan(Duration.ZERO, Map.of(), Map.of(), Map.of(CausePlan.trouble(down), present), Map.of());
+        CausePlan plan = diagnosing(down, present);
         List<String> losses = new ArrayList<>();
 
         for (long age : List.of(8L, 16L)) {
             StateMoment now =
                     StateMoment.newBuilder().setStateNanos(age * SECOND).build();
-            new IncidentRecords(plan, state.view(), now).diagnose(down);
+            new IncidentRecords(plan, state.view(), now).diagnose(down, down.build());
             losses.add(down.getCause().getLoss());
         }
 

@@ -17,7 +17,7 @@ class StatusFormatterTest {
             2 | 4 | 2 alerts firing, 4 silenced
             """)
     void whatIsSilencedIsNotFiringAndIsSaidAllTheSame(int firing, int silenced, String words) {
-        assertThat(StatusFormatter.alertWords(new AlertCounts(firing, 0, silenced)))
+        assertThat(StatusFormatter.alertWords(new AlertCounts(firing, 0, silenced, 0)))
                 .isEqualTo(words);
     }
 

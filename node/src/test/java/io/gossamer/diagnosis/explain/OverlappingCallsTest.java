@@ -103,7 +103,7 @@ class OverlappingCallsTest {
                 new Cause(query, ServiceId.of("site"), Map.of("site", 1.0), true, true, 1, Set.of(), false, place);
 
         Explanation both = Ranking.rank(
-                new Topology(facts), new Inquiry(ONSET, NOW), complaints, new Explanation(List.of(traced), Map.of()));
+                new Topology(facts), new Inquiry(ONSET, NOW), complaints, new Explanation(List.of(traced)));
 
         assertThat(both.causes())
                 .hasSize(causes)
@@ -116,7 +116,7 @@ class OverlappingCallsTest {
         complain(ORDERS, "orders");
         fails(CARTS, "Redis", TO_CACHE, "READONLY", 50);
 
-        assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
+        assertApart();
     }
 
     @Test
@@ -129,7 +129,7 @@ class OverlappingCallsTest {
         facts.add(Entity.service("carts"), Edge.Kind.MEASURED_AT, CARTS, NOW);
         complain(Entity.service("carts"), "carts");
 
-        assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
+        assertApart();
     }
 
     private void getsStatus(Entity caller, String server, Entity callee, String status) {
@@ -150,7 +150,7 @@ class OverlappingCallsTest {
             getsStatus(caller, server, Entity.endpoint("h1", "h2", port), "gRPC status INTERNAL");
         });
 
-        assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
+        assertApart();
     }
 
     @Test
@@ -160,7 +160,7 @@ class OverlappingCallsTest {
         getsStatus(CARTS, "routing", Entity.endpoint("h1", "h2", 7001), "gRPC status INTERNAL");
         fails(ORDERS, "PostgreSQL", TO_DB, "no such column", 50);
 
-        assertThat(explain().components().values()).hasSize(2).doesNotHaveDuplicates();
+        assertApart();
     }
 
     @Test
@@ -338,5 +338,12 @@ class OverlappingCallsTest {
         complain(Entity.service("PostgreSQL"), "PostgreSQL");
 
         assertThat(causesOf("PostgreSQL")).first().asString().contains("certificate expired");
+    }
+
+    private void assertApart() {
+        Topology topology = new Topology(facts);
+        Reach one = Reach.of(complaints.get(0).entity(), topology);
+        Reach other = Reach.of(complaints.get(1).entity(), topology);
+        assertThat(one.leadsTo(other) || other.leadsTo(one)).isFalse();
     }
 }

@@ -131,7 +131,7 @@ class PlatformCausesTest {
         Stream.of(local, tracker, new ChangeSource(changes)).forEach(source -> source.observe(inquiry, facts));
         Complaint complaint =
                 new Complaint("symptom", ServiceId.of("web"), Entity.service("web"), onset, "errors", 1, "");
-        assertThat(Ranking.rank(new Topology(facts), inquiry, List.of(complaint), new Explanation(List.of(), Map.of()))
+        assertThat(Ranking.rank(new Topology(facts), inquiry, List.of(complaint), new Explanation(List.of()))
                         .causes())
                 .filteredOn(Cause::isConfident)
                 .map(found -> found.suspect().getDescription())

@@ -10,6 +10,7 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,8 +18,8 @@ import java.util.stream.Stream;
 /** The results of one variation over any number of recordings. */
 public final class VariationScore {
     public static final String HEADER = """
-            | Variation | Faults | Right at first | Right at last | Unclear | No page | Trigger at first | `high` right | Harmless and quiet | Misses |
-            |---|---|---|---|---|---|---|---|---|---|""";
+            | Variation | Faults | Right at first | Right at last | Unclear | No page | Trigger at first | `high` right | Harmless and quiet | Pages per fault | Updates per fault | Misses |
+            |---|---|---|---|---|---|---|---|---|---|---|---|""";
 
     /** @param name the variation, the application and the scenario */
     public record Miss(String name, String text) {}
@@ -26,6 +27,8 @@ public final class VariationScore {
     private final Variation variation;
     private final List<Verdict> verdicts = new ArrayList<>();
     private final List<Miss> misses = new ArrayList<>();
+
+    private long updates;
 
     public VariationScore(Variation variation) {
         this.variation = variation;
@@ -42,6 +45,7 @@ public final class VariationScore {
         for (Truth.Scenario scenario : trial.scored()) {
             Verdict verdict = judge(scenario, sent);
             verdicts.add(verdict);
+            updates += isFault(verdict) ? updates(verdict, sent) : 0;
             if (!isAcceptable(verdict)) {
                 misses.add(new Miss(prefix + scenario.name(), detail + describe(verdict)));
             }
@@ -58,6 +62,16 @@ public final class VariationScore {
                 .forEach(page -> misses.add(new Miss(
                         prefix + "outside-scenarios",
                         detail + "should not page" + quote("page", page, truth.startMs()))));
+    }
+
+    private static long updates(Verdict verdict, List<Notification> sent) {
+        List<String> ids =
+                verdict.pages().stream().map(page -> page.alert().getId()).toList();
+        return sent.stream()
+                .filter(each -> each.isFiring() && ids.contains(each.alert().getId()))
+                .filter(each -> verdict.scenario().covers(each.atMs())
+                        && !verdict.pages().contains(each))
+                .count();
     }
 
     private void judgeClauses(Trial trial, List<Notification> sent, String prefix) {
@@ -78,6 +92,7 @@ public final class VariationScore {
     public void addAll(VariationScore other) {
         verdicts.addAll(other.verdicts);
         misses.addAll(other.misses);
+        updates += other.updates;
     }
 
     /** A fault that grows may raise the severity of its alert, which is then no second page. */
@@ -167,6 +182,12 @@ public final class VariationScore {
                         share(each -> !each.scenario().trigger().isEmpty(), atFirst(Answer::namesTrigger)),
                         share(atFirst(answer -> answer.confidence().equals("high")), atFirst(Answer::namesGuilty)),
                         share(each -> !isFault(each), Verdict::isRightAtFirst),
+                        mean(
+                                faults.stream()
+                                        .mapToLong(each -> each.pages().size())
+                                        .sum(),
+                                faults.size()),
+                        mean(updates, faults.size()),
                         misses.size())
                 .map(Object::toString)
                 .collect(Collectors.joining(" | ", "| ", " |"));
@@ -179,5 +200,9 @@ public final class VariationScore {
     private String share(Predicate<Verdict> among, Predicate<Verdict> good) {
         return verdicts.stream().filter(among.and(good)).count() + " of "
                 + verdicts.stream().filter(among).count();
+    }
+
+    private static String mean(long sum, int count) {
+        return String.format(Locale.ROOT, "%.2f", (double) sum / Math.max(1, count));
     }
 }

@@ -60,13 +60,6 @@ public enum Mechanism {
         return this == NO_ANSWER || this == SATURATED || this == BUSY;
     }
 
-    /** Whether it can be a mere effect of the other. A full link also drops packets. */
-    public boolean mayFollow(Mechanism earlier) {
-        return this == BLOCKED
-                ? (earlier == FULL_LINK || earlier == BAD_LINK || earlier == HALTED || earlier == UNREADY)
-                : !isHard() && this != ERROR && this != LIMIT && this != BAD_LINK && this != HOG;
-    }
-
     public static Optional<Mechanism> of(CauseSuspect suspect) {
         return Stream.of(values())
                 .filter(each -> each.label().equals(suspect.getMechanism()))

@@ -8,7 +8,6 @@ import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -52,17 +51,6 @@ public record SiteView(Topology topology, Entity symptom) {
         return topology.starts(symptom).stream().anyMatch(this::onlyMeasures);
     }
 
-    /** Whether the symptom is that a known program has stopped its measured calls. */
-    public boolean isOfStop() {
-        return symptom.isService()
-                && topology.calledAs(symptom).isEmpty()
-                && topology.starts(symptom).stream()
-                        .filter(start -> start.is(Entity.Kind.INSTANCE)
-                                && topology.listenedOn(start).isEmpty())
-                        .flatMap(start -> topology.about(start).stream())
-                        .anyMatch(seen -> seen.is(Observation.Kind.CALLS_STOPPED));
-    }
-
     /** What it is known to involve, without guessing who makes a host's calls. A host, or all outside clients, are not one caller. */
     public Set<Entity> sureReach() {
         List<Entity> starts = topology.starts(symptom);
@@ -71,20 +59,6 @@ public record SiteView(Topology topology, Entity symptom) {
                 .toList());
         starts.stream().filter(start -> start.is(Entity.Kind.INSTANCE)).forEach(reach::add);
         return reach;
-    }
-
-    /** Where a guess may lead another symptom to this one. If unnamed callers used its server, their calls would fail too. */
-    public Set<Entity> openToGuesses() {
-        if (isOfStop()) {
-            return new HashSet<>(topology.starts(symptom));
-        }
-        List<Entity> callers =
-                topology.starts(symptom).stream().filter(this::onlyMeasures).toList();
-        return callers.isEmpty() || callers.stream().anyMatch(caller -> caller.is(Entity.Kind.HOST))
-                ? sureReach()
-                : callers.stream()
-                        .filter(caller -> caller.is(Entity.Kind.INSTANCE))
-                        .collect(Collectors.toSet());
     }
 
     Stream<Observation> about(Entity entity) {

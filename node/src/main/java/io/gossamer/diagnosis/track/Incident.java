@@ -1,0 +1,330 @@
+package io.gossamer.diagnosis.track;
+
+import io.gossamer.diagnosis.track.Outage.Role;
+import io.gossamer.proto.TrackedCause;
+import io.gossamer.proto.TrackedIncident;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An incident and its members, during one step. It knows who may join it, who has to leave, and which diagnosis is the better one. */
+final class Incident {
+    /** What an outage without an incident should do about this one. */
+    enum Answer {
+        JOIN,
+        /** It may have another cause, which a second analysis has yet to confirm. */
+        WAIT,
+        NO
+    }
+
+    final TrackedIncident.Builder state;
+    final List<Member> members = new ArrayList<>();
+
+    private final long nowNanos;
+
+    Incident(TrackedIncident.Builder state, long nowNanos) {
+        this.state = state;
+        this.nowNanos = nowNanos;
+    }
+
+    void add(Member member) {
+        members.add(member);
+        member.episode
+                .setIncident(state)
+                .clearFormer()
+                .setCulprit(member.analysis().culprit());
+        if (member.outage.isCounted()
+                && member.episode.hasDueNanos()
+                && !state.getVictim().isEmpty()
+                && members.stream().allMatch(other -> other == member || other.isEcho())) {
+            state.setVictim(member.outage.victim());
+        }
+        if (isOpening()) {
+            state.setOnsetNanos(Math.min(state.getOnsetNanos(), member.episode.getOnsetNanos()));
+            if (member.episode.getCulprit()) {
+                state.clearVictim();
+            }
+        }
+    }
+
+    void remove(Member member) {
+        members.remove(member);
+        member.episode.clearIncident().clearCulprit().setLeft(state.getKey());
+    }
+
+    private boolean isOpening() {
+        return state.getOpenedNanos() == nowNanos;
+    }
+
+    Answer admit(Member outage) {
+        if (outage.episode.getLeft().equals(state.getKey()) || !isLiveFor(outage) || isLaterSite(outage)) {
+            return Answer.NO;
+        }
+        Optional<Diagnosis> own = outage.diagnosis();
+        if (own.filter(this::explains).isPresent()) {
+            return Answer.JOIN;
+        }
+        boolean sameVictim =
+                members.stream().anyMatch(member -> member.outage.victim().equals(outage.outage.victim()));
+        if (outage.outage.role() == Role.COMPONENT
+                || !outage.episode.hasDueNanos()
+                || hasSeenRecoveryOf(outage)
+                || !(sameVictim || beganWithIt(outage))) {
+            return Answer.NO;
+        }
+        if (!outage.isEcho() && own.filter(this::isSecondFault).isPresent()) {
+            return own.get().foundForNanos() < TrackLimits.CONFIRMED_NANOS ? Answer.WAIT : Answer.NO;
+        }
+        boolean known = own.isPresent()
+                || outage.hasWaited()
+                || (sameVictim && (isOpening() || outage.analysis().examined()));
+        return known ? Answer.JOIN : Answer.WAIT;
+    }
+
+    /** Trouble that begins after an incident has recovered is a new one, and an echo that is older than it is not its own. */
+    private boolean isLiveFor(Member outage) {
+        long onset = outage.episode.getOnsetNanos();
+        if (hasSeenRecoveryOf(outage)) {
+            return members.stream()
+                    .anyMatch(member -> member.isFailing()
+                            && !member.isEcho()
+                            && (member.episode.getCulprit() || member.outage.severity() >= outage.outage.severity()));
+        }
+        boolean echo = outage.isEcho() && !outage.analysis().culprit();
+        long lateNanos = echo
+                ? Math.min(outage.outage.timing().lookBackNanos(), TrackLimits.ECHO_LAG_NANOS)
+                : TrackLimits.RECOVERY_NANOS;
+        long firedNanos = outage.episode.hasDueNanos() ? outage.episode.getDueNanos() : nowNanos;
+        return (!echo || state.getOnsetNanos() - firedNanos < TrackLimits.AFTERMATH_NANOS)
+                && leading()
+                        .anyMatch(
+                                member -> !member.isHealthy() || onset - member.episode.getHealthyNanos() < lateNanos);
+    }
+
+    /** Whether more than an echo of it remains. */
+    boolean goesOn() {
+        return leading().anyMatch(member -> !member.isHealthy());
+    }
+
+    private Stream<Member> leading() {
+        return members.stream()
+                .filter(member -> member.episode.hasDueNanos())
+                .filter(member -> !member.isEcho() || (isAnchor(member) && !isLateEcho(member)));
+    }
+
+    private boolean isAnchor(Member member) {
+        return member.episode.getCulprit() || member.outage.victim().equals(state.getVictim());
+    }
+
+    private boolean hasSeenRecoveryOf(Member outage) {
+        return outage.episode.hasAfterNanos() && outage.episode.getAfterNanos() >= state.getOpenedNanos();
+    }
+
+    /** Healthy figures clear a site of a fault, whatever an analysis says later. */
+    private boolean isLaterSite(Member outage) {
+        List<Member> sites = members.stream()
+                .filter(member -> member.outage.role() == Role.SITE)
+                .toList();
+        return outage.outage.role() == Role.SITE
+                && !hasSeenRecoveryOf(outage)
+                && sites.stream().noneMatch(site -> site.outage.victim().equals(outage.outage.victim()))
+                && sites.stream()
+                        .anyMatch(site -> outage.episode.getOnsetNanos() - site.episode.getOnsetNanos()
+                                > TrackLimits.SITES_TOGETHER_NANOS);
+    }
+
+    /** Whether it began before the first page and shares an abnormal call with a member, so that it was only noticed late. */
+    private boolean beganWithIt(Member outage) {
+        long lateNanos =
+                outage.outage.role() == Role.ECHO ? outage.outage.timing().lookBackNanos() : 0;
+        return outage.episode.getOnsetNanos() - lateNanos <= state.getOpenedNanos()
+                && members.stream().anyMatch(outage::sharesCallWith);
+    }
+
+    /** Whether this is its diagnosis, or the one that a member has now for the trouble with which it opened. */
+    private boolean explains(Diagnosis diagnosis) {
+        return isRecorded(diagnosis)
+                || members.stream().filter(member -> !member.isHealthy()).anyMatch(member -> member.diagnosis()
+                        .filter(own ->
+                                own.isSameAs(diagnosis.cause()) && (member.episode.getCulprit() || !isSecondFault(own)))
+                        .isPresent());
+    }
+
+    private boolean isRecorded(Diagnosis diagnosis) {
+        return state.hasCause() && diagnosis.isSameAs(state.getCause());
+    }
+
+    /** Whether the recorded cause still explains a member. */
+    private boolean isConfirmed() {
+        return members.stream()
+                .anyMatch(member -> !member.isHealthy()
+                        && !member.isEcho()
+                        && member.diagnosis()
+                                .filter(own -> own.current() && isRecorded(own))
+                                .isPresent());
+    }
+
+    private boolean culpritStillFails() {
+        return members.stream().anyMatch(member -> member.episode.getCulprit() && !member.isHealthy());
+    }
+
+    /** Whether a diagnosis stands beside the recorded one, or has followed it. Any other is another view of the same fault. */
+    private boolean isSecondFault(Diagnosis diagnosis) {
+        if (!diagnosis.current() || isRecorded(diagnosis)) {
+            return false;
+        }
+        boolean later = diagnosis.sinceNanos() > state.getOpenedNanos();
+        if (!state.hasCause() || (!isConfirmed() && culpritStillFails())) {
+            return later && diagnosis.hard();
+        }
+        return isConfirmed() ? !diagnosis.isOnTrailOf(state.getCause()) : later;
+    }
+
+    /** Applies the latest measurements and diagnoses. Members that need another incident are removed. */
+    void review() {
+        members.forEach(member -> member.episode.setCulprit(member.episode.getCulprit()
+                || (member.analysis().culprit()
+                        && member.diagnosis().filter(this::isRecorded).isPresent())));
+        if (members.stream()
+                .anyMatch(member -> member.isFailing() && member.episode.hasDueNanos() && !member.isEcho())) {
+            state.clearBrief();
+        }
+        rediagnose();
+        members.stream().filter(this::hasOtherFault).toList().forEach(this::remove);
+        releaseSurvivors();
+    }
+
+    void rediagnose() {
+        members.stream()
+                .filter(member -> member.isFailing() || isOpening())
+                .flatMap(member -> member.diagnosis().filter(own -> isBetter(own, member)).stream())
+                .max(Comparator.comparingInt(own -> own.cause().getStrength()))
+                .ifPresent(better -> {
+                    TrackedCause before = state.getCause();
+                    if (!isRecorded(better) || (better.cause().getTriggered() && !before.getTriggered())) {
+                        state.setDiagnosedNanos(nowNanos);
+                    }
+                    state.setCause(better.cause());
+                });
+    }
+
+    /** An update must tell more: stronger proof, a deeper culprit or its trigger. Early on, a second opinion is enough. */
+    private boolean isBetter(Diagnosis own, Member member) {
+        boolean firstAnalysis = member.episode.getCulprit() && state.getCause().getStrength() == 0;
+        if (isSecondFault(own) && !isOpening() && !firstAnalysis) {
+            return false;
+        }
+        if (!state.hasCause()) {
+            return true;
+        }
+        TrackedCause before = state.getCause();
+        int stronger = Integer.compare(own.cause().getStrength(), before.getStrength());
+        if (isRecorded(own)) {
+            return own.current()
+                    && (own.cause().getTriggered() == before.getTriggered()
+                            ? stronger > 0
+                            : own.cause().getTriggered() && stronger >= 0);
+        }
+        boolean unsent = nowNanos - state.getOpenedNanos() <= TrackLimits.CONFIRMED_NANOS;
+        boolean early = nowNanos - state.getOpenedNanos() < TrackLimits.REPAIR_NANOS;
+        return own.current()
+                && (unsent || own.foundForNanos() >= TrackLimits.CONFIRMED_NANOS)
+                && (own.isBehind(before)
+                        || (own.cause().getTriggered() && !before.getTriggered() && stronger >= 0)
+                        || (!own.isVictimOf(before) || own.hard()) && stronger > 0
+                        || (stronger == 0 && early && !own.isVictimOf(before) && !isConfirmed()));
+    }
+
+    /** Whether a member has another cause than the incident, for longer than a repair or its aftermath would look like one. */
+    private boolean hasOtherFault(Member member) {
+        if (!member.isFailing()
+                || member.episode.getCulprit()
+                || member.outage.role() == Role.ECHO
+                || member.diagnosis().isEmpty()) {
+            return false;
+        }
+        Diagnosis own = member.diagnosis().get();
+        // A fault that the first one has hidden shows only after the repair.
+        boolean hidden =
+                own.current() && state.hasCause() && !own.isOnTrailOf(state.getCause()) && !culpritStillFails();
+        long lastingNanos = isConfirmed()
+                ? TrackLimits.CONFIRMED_NANOS
+                : own.hard() ? TrackLimits.REPAIR_NANOS : TrackLimits.AFTERMATH_NANOS;
+        return (isSecondFault(own) || hidden) && own.foundForNanos() >= lastingNanos;
+    }
+
+    /** Once the culprit or the first victim has recovered, what still fails is decided afresh. */
+    private void releaseSurvivors() {
+        if (members.stream()
+                .anyMatch(member -> isAnchor(member)
+                        && member.episode.hasDueNanos()
+                        && !member.isHealthy()
+                        && !isLateEcho(member))) {
+            state.clearCauseEndedNanos();
+            return;
+        }
+        if (!state.hasCauseEndedNanos()) {
+            state.setCauseEndedNanos(nowNanos);
+        }
+        long ended = state.getCauseEndedNanos();
+        for (Member member : List.copyOf(members)) {
+            if (member.isHealthy() || nowNanos - ended < member.outage.timing().lookBackNanos()) {
+                continue;
+            }
+            if (member.isFailing() && (member.isEcho() || !isConfirmed())) {
+                members.remove(member);
+                member.renew(ended, ended);
+            } else if (!member.isFailing() && state.getVictim().isEmpty()) {
+                // A quiet service takes minutes to prove what its culprit has shown already.
+                member.episode.setHealthyNanos(ended).setEnded(true);
+            }
+        }
+    }
+
+    /** An echo of the first victim, such as its flood of errors, is no sign that the victim still suffers. */
+    private boolean isLateEcho(Member member) {
+        return member.isEcho() && member.episode.getOnsetNanos() > state.getOnsetNanos();
+    }
+
+    /** A victim that moves here without a new page has been paged with the share that it had there. */
+    void keepShareOf(Incident left) {
+        boolean paged = !isOpening()
+                || members.stream()
+                        .anyMatch(member -> member.episode.getCulprit()
+                                && member.episode.hasDueNanos()
+                                && nowNanos - member.episode.getDueNanos() > TrackLimits.REPAIR_NANOS);
+        if (state.getShare() == 0 && paged && !left.state.hasShareNanos()) {
+            state.setShare(left.state.getShare()).setSeverest(left.state.getSeverest());
+        }
+    }
+
+    /** Follows the share of bad requests, and returns whether it has become much worse since it was steady. */
+    boolean hasWorsened() {
+        boolean hasSites = members.stream().anyMatch(member -> member.outage.role() == Role.SITE);
+        double share = members.stream()
+                .filter(member -> member.isFailing() && (!hasSites || member.outage.role() == Role.SITE))
+                .mapToDouble(member -> member.outage.measured().share())
+                .max()
+                .orElse(0);
+        if (share == 0) {
+            return false;
+        }
+        double rise = share - state.getShare();
+        boolean steady = state.getShare() > 0 && !state.hasShareNanos();
+        // Below the highest severity, it pages again by its rise.
+        if (steady && state.getSeverest()) {
+            return rise >= TrackLimits.WORSE_SHARE;
+        }
+        state.setSeverest(members.stream().anyMatch(member -> member.outage.severest()));
+        if (state.getShare() == 0) {
+            state.setShare(share).setShareNanos(Math.min(nowNanos, state.getOnsetNanos() + TrackLimits.STEADY_NANOS));
+        } else if (rise >= TrackLimits.RISING_SHARE) {
+            state.setShare(share).setShareNanos(nowNanos);
+        } else if (!steady && nowNanos - state.getShareNanos() >= TrackLimits.STEADY_NANOS) {
+            state.setShare(Math.max(state.getShare(), share)).clearShareNanos();
+        }
+        return false;
+    }
+}

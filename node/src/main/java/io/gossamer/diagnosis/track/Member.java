@@ -1,0 +1,139 @@
+package io.gossamer.diagnosis.track;
+
+import io.gossamer.diagnosis.track.Outage.Health;
+import io.gossamer.proto.Episode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** An outage and its episode, during one step. */
+final class Member {
+    final Outage outage;
+    final Episode.Builder episode;
+
+    private final long nowNanos;
+    private final long nowUnixMillis;
+    private Outage.Analysis analysis;
+
+    /** Continues, ends or begins the outage's episode by its latest measurement. */
+    Member(Outage outage, long nowNanos, long nowUnixMillis) {
+        this.outage = outage;
+        this.nowNanos = nowNanos;
+        this.nowUnixMillis = nowUnixMillis;
+        analysis = outage.analysis();
+        Outage.Measurement measured = outage.measured();
+        episode = outage.last().map(Episode::toBuilder).orElseGet(() -> Episode.newBuilder()
+                .setOnsetNanos(measured.sinceNanos()));
+        if (measured.health() == Health.HEALTHY) {
+            if (!episode.hasHealthyNanos()) {
+                episode.setHealthyNanos(measured.sinceNanos());
+            }
+            episode.setEnded(episode.getEnded()
+                    || measured.healthyForNanos() >= outage.timing().recoveryNanos());
+        } else if (measured.health() == Health.FAILING && episode.getEnded()) {
+            relapse(measured.sinceNanos());
+        } else if (!episode.getEnded()) {
+            episode.clearHealthyNanos();
+        }
+        episode.setExpected(analysis.expected() || (episode.getExpected() && !isFailing()));
+        if (!outage.firing() || episode.getExpected()) {
+            episode.clearDueNanos();
+        } else if (!episode.hasDueNanos()) {
+            episode.setDueNanos(nowNanos);
+        }
+    }
+
+    /** New trouble takes some seconds to prove, so its onset may show that the gap was too short after all. */
+    private void relapse(long onsetNanos) {
+        long gapNanos = onsetNanos - episode.getHealthyNanos();
+        if (gapNanos > 0 && gapNanos < outage.timing().recoveryNanos()) {
+            episode.clearHealthyNanos().clearEnded();
+        } else {
+            renew(episode.getHealthyNanos(), gapNanos > 0 ? onsetNanos : nowNanos);
+        }
+    }
+
+    /** Begins another episode, which needs an analysis and an incident of its own. */
+    void renew(long afterNanos, long onsetNanos) {
+        Episode last = episode.build();
+        episode.clear()
+                .setOnsetNanos(onsetNanos)
+                .setAfterNanos(afterNanos)
+                .setNoticedUnixMillis(nowUnixMillis)
+                .addAllEarlierNanos(series(last.getEarlierNanosList(), last.getOnsetNanos(), last.hasDueNanos()))
+                .addAllEarlierBriefNanos(series(
+                        last.getEarlierBriefNanosList(),
+                        last.getOnsetNanos(),
+                        last.hasDueNanos()
+                                && (!last.hasIncident() || last.getIncident().getBrief())));
+        if (last.getEnded()
+                && last.hasIncident()
+                && !last.getIncident().getBrief()
+                && episode.getEarlierNanosCount() >= TrackLimits.FLAPPING_EPISODES
+                && onsetNanos - afterNanos < TrackLimits.AFTERMATH_NANOS) {
+            episode.setFormer(last.getIncident());
+        }
+        analysis = Outage.Analysis.NONE;
+    }
+
+    /** The latest onsets that still count as a series with the present one. */
+    private List<Long> series(List<Long> earlier, long lastNanos, boolean lastCounts) {
+        List<Long> recent = Stream.concat(earlier.stream(), lastCounts ? Stream.of(lastNanos) : Stream.empty())
+                .filter(nanos -> episode.getOnsetNanos() - nanos < TrackLimits.SERIES_NANOS)
+                .toList();
+        return recent.subList(Math.max(0, recent.size() - TrackLimits.FLAPPING_EPISODES), recent.size());
+    }
+
+    /** Whether it flaps, and has the diagnosis that it had last time, or again none. */
+    boolean continuesFormer() {
+        return episode.hasFormer()
+                && diagnosis()
+                        .map(own -> own.isSameAs(episode.getFormer().getCause()))
+                        .orElse(!episode.getFormer().hasCause());
+    }
+
+    Outage.Analysis analysis() {
+        return analysis;
+    }
+
+    Optional<Diagnosis> diagnosis() {
+        return analysis.diagnosis();
+    }
+
+    boolean isFailing() {
+        return outage.measured().health() == Health.FAILING && !isHealthy();
+    }
+
+    boolean isHealthy() {
+        return episode.hasHealthyNanos();
+    }
+
+    /** Whether it has been healthy for long enough to say that its trouble is over. */
+    boolean isOver() {
+        return isHealthy() && (episode.getEnded() || outage.measured().healthyForNanos() >= TrackLimits.RECOVERY_NANOS);
+    }
+
+    /** Whether it is the first stumble after a repair, of which the resolution says enough. */
+    boolean isAftermath() {
+        return episode.hasAfterNanos()
+                && episode.getEarlierBriefNanosCount() == 0
+                && episode.getOnsetNanos() - episode.getAfterNanos() < TrackLimits.AFTERMATH_NANOS;
+    }
+
+    /** Whether it is only an effect, which neither keeps an incident alive nor says that its cause goes on. */
+    boolean isEcho() {
+        return (outage.role() == Outage.Role.ECHO || outage.role() == Outage.Role.COMPONENT) && !episode.getCulprit();
+    }
+
+    boolean hasWaited() {
+        return episode.hasDueNanos()
+                && nowNanos - episode.getDueNanos() >= outage.timing().waitNanos();
+    }
+
+    /** Whether its requests reach the other's victim or the reverse, or an analysis suspects one component of both. */
+    boolean sharesCallWith(Member other) {
+        return outage.calls().contains(other.outage.victim())
+                || other.outage.calls().contains(outage.victim())
+                || analysis.suspects().stream().anyMatch(other.analysis.suspects()::contains);
+    }
+}
