@@ -146,6 +146,9 @@ final class Mqtt extends MessageRecogniser {
                 end(data.u16(body), reason, FAILURE_MIN, "PUBLISH", requests);
             }
             case SUBACK, UNSUBACK -> {
+                if (data.u16(body) <= 0) {
+                    return UNREADABLE;
+                }
                 if (type == SUBACK) {
                     requests.subscribe();
                 }

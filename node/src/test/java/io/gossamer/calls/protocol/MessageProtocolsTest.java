@@ -132,6 +132,14 @@ class MessageProtocolsTest {
     }
 
     @Test
+    void anAcknowledgementWhoseIdIsCutOffIsNotMissed() {
+        Flow flow = network.flow().open().ask("\300\0").reply("\320\0").ask("\202\6\0\1\0\1t\0");
+        flow.play(List.of("100 < 5 \\90\\03", "100000 > FIN"));
+
+        assertThat(failures(network.counts())).isEmpty();
+    }
+
+    @Test
     void messagesBeyondTheCapturedBytesAreEstimated() {
         network.flow().open().ask(("PUB jobs 80\r\n" + "x".repeat(80) + "\r\n").repeat(300));
 
