@@ -14,9 +14,17 @@ final class Lines {
 
     /** The offset of the field after the one that begins here, or else the line's end. */
     static int nextField(Segment data, int field, int end) {
-        int at = fieldEnd(data, field, end);
-        while (at < end && isSpace(data.u8(at))) {
-            at++;
+        return skipFields(data, field, end, 1);
+    }
+
+    /** The offset of the field before this offset, which may be the line's end. */
+    static int previousField(Segment data, int start, int offset) {
+        int at = offset;
+        while (at > start && isSpace(data.u8(at - 1))) {
+            at--;
+        }
+        while (at > start && !isSpace(data.u8(at - 1))) {
+            at--;
         }
         return at;
     }
@@ -29,13 +37,18 @@ final class Lines {
         return at;
     }
 
-    /** The offset of the field that comes so many after this one, or else the line's end. */
+    /** The offset of the field that comes one or more after this one, or else the line's end. */
     static int skipFields(Segment data, int field, int end, int count) {
-        int at = field;
-        for (int i = 0; i < count; i++) {
-            at = nextField(data, at, end);
+        int left = count;
+        boolean afterSpace = false;
+        for (int at = field; at < end; at++) {
+            boolean space = isSpace(data.u8(at));
+            if (afterSpace && !space && --left == 0) {
+                return at;
+            }
+            afterSpace = space;
         }
-        return at;
+        return end;
     }
 
     static int countFields(Segment data, int field, int end) {
@@ -49,11 +62,14 @@ final class Lines {
     /** The number that the field consists of, or -1. */
     static int number(Segment data, int field, int end) {
         int number = 0;
-        int at = field;
-        for (; at < end && at < field + DIGITS_MAX && data.isDigit(at); at++) {
-            number = 10 * number + data.u8(at) - '0';
+        for (int at = field; at < end; at++) {
+            int c = data.u8(at);
+            if (c < '0' || c > '9' || at == field + DIGITS_MAX) {
+                return at > field && isSpace(c) ? number : -1;
+            }
+            number = 10 * number + c - '0';
         }
-        return at > field && (at == end || isSpace(data.u8(at))) ? number : -1;
+        return field < end ? number : -1;
     }
 
     private static boolean isSpace(int c) {

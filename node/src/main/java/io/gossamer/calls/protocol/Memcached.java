@@ -18,6 +18,8 @@ final class Memcached extends MessageRecogniser {
             object too large for cache, bad command line format, bad data chunk, line too long, invalid numeric delta argument,
             cannot increment or decrement non-numeric value, invalid exptime argument, unauthenticated, authentication failure""");
 
+    private static final String STORED = "STORED\r\n";
+
     /** The server answers in order. */
     private static final long NEXT = 0;
 
@@ -46,6 +48,13 @@ final class Memcached extends MessageRecogniser {
     }
 
     private static String command(Segment data, int at) {
+        // These two are most of the traffic, and looking a word up costs more.
+        if (data.has(at, "get ")) {
+            return "GET";
+        }
+        if (data.has(at, "set ")) {
+            return "SET";
+        }
         String command = data.u8(at) >= 'a' ? COMMANDS.at(data, at) : "";
         int next = data.u8(at + command.length());
         return next == ' ' || next == '\r' ? command : "";
@@ -74,7 +83,7 @@ final class Memcached extends MessageRecogniser {
             return data.length();
         }
         int bytes = end < 0 ? -1 : valueBytes(command, data, at, end);
-        if (command.isEmpty() || end < 0 || (stores(command) && bytes < 0)) {
+        if (command.isEmpty() || end < 0 || (bytes < 0 && stores(command))) {
             return UNREADABLE;
         }
         if (isQuiet(command, data, at, end)) {
@@ -88,7 +97,7 @@ final class Memcached extends MessageRecogniser {
 
     private static boolean isQuiet(String command, Segment data, int at, int end) {
         if (command.length() > 2) {
-            return !command.startsWith("G") && data.has(end - 8, " noreply");
+            return data.u8(end - 1) == 'y' && data.has(end - 8, " noreply") && !command.startsWith("G");
         }
         for (int flag = Lines.skipFields(data, at, end, 2); flag < end; flag = Lines.nextField(data, flag, end)) {
             if (data.u8(flag) == 'q') {
@@ -101,6 +110,11 @@ final class Memcached extends MessageRecogniser {
     @Override
     int readReply(Segment data, int at, Requests requests) {
         listing &= !(isGuessed() && data.isFirst());
+        if (data.has(at, STORED)) {
+            listing = false;
+            noteMessage();
+            return succeed(STORED.length(), requests);
+        }
         int end = Lines.end(data, at);
         String word = REPLIES.at(data, at);
         int rest = at + word.length() + 1;

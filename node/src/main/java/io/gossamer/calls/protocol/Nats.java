@@ -48,8 +48,11 @@ final class Nats extends MessageRecogniser {
         return found ? new Nats() : null;
     }
 
+    /** After the verb come the leading fields, maybe a subject for the answer, maybe the size of the headers, and the whole size. */
     private static boolean isMessage(Segment data, boolean hasHeaders, int leadingFields) {
-        return messageSize(data, 0, Lines.end(data, 0), hasHeaders, leadingFields) > 0;
+        int end = Lines.end(data, 0);
+        int optional = Lines.countFields(data, 0, end) - 2 - leadingFields - (hasHeaders ? 1 : 0);
+        return (optional == 0 || optional == 1) && messageSize(data, 0, end) > 0;
     }
 
     @Override
@@ -57,12 +60,9 @@ final class Nats extends MessageRecogniser {
         return "nats";
     }
 
-    /** After the verb come the leading fields, maybe a subject for the answer, maybe the size of the headers, and the whole size. */
-    private static int messageSize(Segment data, int at, int end, boolean hasHeaders, int leadingFields) {
-        int fields = Lines.countFields(data, at, end);
-        int optional = fields - 2 - leadingFields - (hasHeaders ? 1 : 0);
-        int bytes = Lines.number(data, Lines.skipFields(data, at, end, fields - 1), end);
-        if (optional < 0 || optional > 1 || bytes < 0) {
+    private static int messageSize(Segment data, int at, int end) {
+        int bytes = end < 0 ? -1 : Lines.number(data, Lines.previousField(data, at, end), end);
+        if (bytes < 0) {
             return UNREADABLE;
         }
         int last = data.u8(end + 2 + bytes);
@@ -77,8 +77,11 @@ final class Nats extends MessageRecogniser {
 
     @Override
     int readRequest(Segment data, int at, Requests requests) {
-        String verb = VERBS.at(data, at);
         int end = Lines.end(data, at);
+        if (data.has(at, "PUB ")) {
+            return readPublication(data, at, end, requests);
+        }
+        String verb = VERBS.at(data, at);
         if (verb.equals("CONNECT")) {
             return longLineSize(data, at);
         }
@@ -87,11 +90,11 @@ final class Nats extends MessageRecogniser {
         }
         switch (verb) {
             case "PUB", "HPUB" -> {
-                return readPublication(data, at, end, verb.equals("HPUB"), requests);
+                return readPublication(data, at, end, requests);
             }
             case "PING" -> requests.ask(PING, Role.STEP, "");
             case "SUB" -> {
-                if (!data.has(Lines.nextField(data, at, end), INBOX)) {
+                if (!isInbox(data, Lines.nextField(data, at, end))) {
                     requests.subscribe();
                 }
             }
@@ -103,28 +106,35 @@ final class Nats extends MessageRecogniser {
         return end + 2 - at;
     }
 
-    private int readPublication(Segment data, int at, int end, boolean hasHeaders, Requests requests) {
-        int size = messageSize(data, at, end, hasHeaders, 1);
+    private int readPublication(Segment data, int at, int end, Requests requests) {
+        int size = messageSize(data, at, end);
         int subject = Lines.nextField(data, at, end);
         int answerTo = Lines.nextField(data, subject, end);
-        if (size < 0 || data.has(subject, INBOX) || data.has(subject, "$JS.ACK.") || data.has(subject, "$JS.FC.")) {
+        boolean jetStream = data.u8(subject) == '$';
+        if (size < 0
+                || isInbox(data, subject)
+                || (jetStream && (data.has(subject, "$JS.ACK.") || data.has(subject, "$JS.FC.")))) {
             return size;
         }
-        if (data.has(subject, "$JS.API.CONSUMER.MSG.NEXT.")) {
+        if (jetStream && data.has(subject, "$JS.API.CONSUMER.MSG.NEXT.")) {
             requests.subscribe();
             return size;
         }
-        boolean message = !data.has(subject, "$JS.API.");
+        boolean message = !(jetStream && data.has(subject, "$JS.API."));
         if (message) {
             noteMessage();
             requests.addMessagesIn(1, false);
         }
-        if (data.has(answerTo, INBOX)) {
+        if (isInbox(data, answerTo)) {
             requests.ask(hash(data, answerTo, end), Role.LAPSING_CALL, message ? REQUEST : "API");
         } else {
             requests.addOneWay(1);
         }
         return size;
+    }
+
+    private static boolean isInbox(Segment data, int subject) {
+        return data.u8(subject) == '_' && data.has(subject, INBOX);
     }
 
     private static long hash(Segment data, int field, int lineEnd) {
@@ -137,8 +147,11 @@ final class Nats extends MessageRecogniser {
 
     @Override
     int readReply(Segment data, int at, Requests requests) {
-        String verb = VERBS.at(data, at);
         int end = Lines.end(data, at);
+        if (data.has(at, "MSG ")) {
+            return readMessage(data, at, end, false, requests);
+        }
+        String verb = VERBS.at(data, at);
         if (verb.equals("INFO")) {
             return longLineSize(data, at);
         }
@@ -160,19 +173,19 @@ final class Nats extends MessageRecogniser {
     }
 
     private int readMessage(Segment data, int at, int end, boolean hasHeaders, Requests requests) {
-        int size = messageSize(data, at, end, hasHeaders, 2);
+        int size = messageSize(data, at, end);
         int subject = Lines.nextField(data, at, end);
         if (size < 0) {
             return UNREADABLE;
         }
-        if (!data.has(subject, INBOX)) {
+        if (!isInbox(data, subject)) {
             noteMessage();
             requests.addDeliveries(1);
             return size;
         }
         int headers = end + 2;
         int headerBytes = hasHeaders
-                ? Lines.number(data, Lines.skipFields(data, at, end, Lines.countFields(data, at, end) - 2), end)
+                ? Lines.number(data, Lines.previousField(data, at, Lines.previousField(data, at, end)), end)
                 : 0;
         readAnswer(
                 data, hash(data, subject, end), headers, headers + Math.max(0, headerBytes), at + size - 2, requests);

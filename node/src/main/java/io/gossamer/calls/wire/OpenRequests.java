@@ -258,8 +258,9 @@ final class OpenRequests implements Requests {
     @Override
     public void addDeliveries(int count) {
         subscribe();
-        addMessagesOut(count, false);
-        conversation.row().addSuccesses(DELIVER, count);
+        CallTotals row = conversation.row();
+        row.addMessages(0, count, 0);
+        row.addSuccesses(DELIVER, count);
     }
 
     /** Bytes were missed, or the connection is over. */
