@@ -34,7 +34,7 @@ final class Restatements {
                 !lead.getId().equals(alert.getId()) && !lead.getCauseId().equals(alert.getId()));
     }
 
-    /** Both look back over a range, so they may fire only once the program or service has recovered. */
+    /** Both look back over a range, so they may fire only after a recovery. Of the rules, only an objective may follow the resolution. */
     private static Optional<AlertRecord> aftermath(AlertRecord alert, String name, Mesh mesh) {
         boolean flood = SymptomAlerts.isFlood(alert);
         long began = SymptomAlerts.beganMillis(alert) - (flood ? 0 : RuleAlerts.AFTER_MILLIS_MAX);
@@ -43,6 +43,7 @@ final class Restatements {
                         && (flood
                                 ? isComponentAlert(other) || hasEnded(other)
                                 : hasEnded(other) && SymptomAlerts.isSymptom(other))
+                        && (flood || !other.hasResolvedAt() || alert.getRule().equals(CausePlan.OBJECTIVE_RULE))
                         && name.equals(other.getLabelsOrDefault("program", other.getLabelsOrDefault("service", "?")))
                         && !SymptomAlerts.isFlood(other)
                         && !Paging.isMuted(other)

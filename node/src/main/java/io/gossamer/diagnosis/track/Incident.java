@@ -24,6 +24,9 @@ final class Incident {
 
     private final long nowNanos;
 
+    /** It opens because another has become much worse. A culprit's alert that has paged already must not speak for it. */
+    boolean replacing;
+
     Incident(TrackedIncident.Builder state, long nowNanos) {
         this.state = state;
         this.nowNanos = nowNanos;
@@ -59,7 +62,10 @@ final class Incident {
     }
 
     Answer admit(Member outage) {
-        if (outage.episode.getLeft().equals(state.getKey()) || !isLiveFor(outage) || isLaterSite(outage)) {
+        if (outage.episode.getLeft().equals(state.getKey())
+                || !isLiveFor(outage)
+                || isLaterSite(outage)
+                || (replacing && outage.analysis().culprit())) {
             return Answer.NO;
         }
         Optional<Diagnosis> own = outage.diagnosis();

@@ -96,6 +96,7 @@ public final class Track {
                 .toList();
         victims.forEach(old::remove);
         Incident next = open(victims.get(0));
+        next.replacing = true;
         if (old.state.hasCause()) {
             next.state.setCause(old.state.getCause());
         }

@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random systems, faults and settings keep the properties of paging:
@@ -52,6 +54,15 @@ class PagingSimulationTest {
                 .formatted(property, seeds.size(), seeds.subList(0, Math.min(SEEDS_LISTED_MAX, seeds.size())))));
         assertThat(seedsByProperty.keySet())
                 .withFailMessage("%sRepeat one with -Dseed.first=SEED -Dseeds=1.%n%s", counts, firstReport)
+                .isEmpty();
+    }
+
+    /** Further seeds have found these. */
+    @ParameterizedTest
+    @ValueSource(longs = 643)
+    void aRareOrderOfEventsLosesNoPage(long seed) {
+        Scenario scenario = Scenario.draw(seed);
+        assertThat(Oracle.violations(scenario, new SimulatedMesh(scenario).run()))
                 .isEmpty();
     }
 

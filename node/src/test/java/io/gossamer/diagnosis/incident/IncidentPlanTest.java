@@ -859,7 +859,7 @@ class IncidentPlanTest {
         slow("shop").setCauseId("incident db").getClearSinceBuilder();
         Detection burn = ofRule("objective_burn", "service", "shop");
         evaluate(100, Findings.NONE, open(burn, 100));
-        assertThat(links.causes()).isEqualTo(Map.of("objective_burn", "incident db"));
+        assertThat(links.causes()).isEqualTo(Map.of("objective_burn", "incident db", "shop", "incident db"));
 
         slow("shop").setPhase(AlertPhase.PHASE_RESOLVED).getResolvedAtBuilder().setWallUnixMillis(120_000);
         evaluate(200, Findings.NONE, open(burn, 200), open(ofRule("QueueIsLong", "service", "shop"), 200));
