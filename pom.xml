@@ -23,7 +23,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!--
       When the build began, so that a source edited during the build is newer than what comes out of it. To the millisecond: a checkout
@@ -34,12 +34,12 @@
 
     <!-- One version a library. netty and grpc move together: grpc-netty is built on Netty 4.2. -->
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.5.0</archunit.version>
-    <axe.version>4.10.2</axe.version>
-    <awaitility.version>4.4.0</awaitility.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <archunit.version>1.5.1</archunit.version>
+    <axe.version>4.14.1</axe.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <grpc.version>1.86.0</grpc.version>
-    <fabric8.version>7.9.0</fabric8.version>
+    <fabric8.version>8.0.0</fabric8.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.23.1</jackson.version>
     <jna.version>5.19.1</jna.version>
@@ -47,19 +47,19 @@
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.5</junit.version>
     <logback.version>1.6.10</logback.version>
-    <mcp.version>2.2.0</mcp.version>
+    <mcp.version>2.2.1</mcp.version>
     <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nullaway.version>0.13.8</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <protobuf.version>4.37.1</protobuf.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <rocksdb.version>11.14.0</rocksdb.version>
-    <selenium.version>4.35.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <palantir-format.version>2.80.0</palantir-format.version>
+    <palantir-format.version>2.103.0</palantir-format.version>
 
     <!--
       The lints are named, not "all": a newer JDK adds lints to "all", and a build that is clean on one JDK would
@@ -75,6 +75,8 @@
       -Xep:AddressSelection:OFF -Xep:CanonicalDuration:OFF -Xep:DoNotCallSuggester:OFF -Xep:FutureReturnValueIgnored:OFF
       -Xep:InvalidInlineTag:OFF -Xep:InvalidParam:OFF -Xep:LongDoubleConversion:OFF -Xep:LoopOverCharArray:OFF
       -Xep:MissingSummary:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:StringConcatToTextBlock:OFF
+      -Xep:AvoidValueSetter:OFF -Xep:BoxingComparator:OFF -Xep:ExposedPrivateType:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF
+      -Xep:MixedMutabilityReturnType:OFF -Xep:RefactorSwitch:OFF -Xep:UnnamedVariable:OFF
       -Xep:StringSplitter:OFF -Xep:VoidUsed:OFF -XepOpt:NullAway:OnlyNullMarked=true</javac.plugin>
     <!-- NullAway checks production code in packages that are @NullMarked. -->
     <javac.test.plugin>${javac.plugin} -Xep:NullAway:OFF</javac.test.plugin>
@@ -113,7 +115,7 @@
       The JVM that runs the tests. It may hold the architecture checks' classes and a whole recording at once. Netty checks every buffer
       for leaks, but takes no stack trace at each read and write.
     -->
-    <test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -Xmx1g ${test.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true</test.jvm>
+    <test.jvm>-XX:+UseSerialGC -Xmx1g ${test.jit} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.acquireAndReleaseOnly=true</test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -202,7 +204,7 @@
       <dependency>
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
-        <version>0.31.0</version>
+        <version>0.32.0</version>
       </dependency>
       <dependency>
         <groupId>io.airlift</groupId>
@@ -212,7 +214,7 @@
       <dependency>
         <groupId>org.tukaani</groupId>
         <artifactId>xz</artifactId>
-        <version>1.12</version>
+        <version>1.13</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>
@@ -237,7 +239,14 @@
       <dependency>
         <groupId>org.apache.ratis</groupId>
         <artifactId>ratis-metrics-default</artifactId>
-        <version>${ratis.version}</version>
+        <!-- A small plug-in, which uses the server's own libraries. -->
+        <version>3.3.0</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <!-- Ed25519 nine times as fast as the JDK's, which is the largest cost of a mesh whose every row is signed. -->
       <dependency>
@@ -263,7 +272,7 @@
       <dependency>
         <groupId>com.samskivert</groupId>
         <artifactId>jmustache</artifactId>
-        <version>1.16</version>
+        <version>1.17</version>
       </dependency>
       <dependency>
         <groupId>io.github.java-diff-utils</groupId>
@@ -294,7 +303,7 @@
       <dependency>
         <groupId>com.icegreen</groupId>
         <artifactId>greenmail</artifactId>
-        <version>2.1.13</version>
+        <version>2.1.19</version>
         <!-- It uses the node's mail and logging libraries. -->
         <exclusions>
           <exclusion>
@@ -425,7 +434,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.53.0</version>
+        <version>${errorprone.version}</version>
       </dependency>
       <dependency>
         <groupId>org.jspecify</groupId>
@@ -582,7 +591,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -606,7 +615,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
@@ -666,12 +675,12 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <palantirJavaFormat>
@@ -692,7 +701,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
           <dependencies>
             <dependency>
               <groupId>de.skuzzle.enforcer</groupId>
@@ -709,10 +718,10 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>[3.8.1,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <requireJavaVersion>
-                    <version>[17,)</version>
+                    <version>[25,)</version>
                   </requireJavaVersion>
                   <dependencyConvergence/>
                   <requireUpperBoundDeps/>

@@ -90,11 +90,11 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
-    <!-- PDF reports. Later versions need Java 21. -->
+    <!-- PDF reports. -->
     <dependency>
       <groupId>com.github.librepdf</groupId>
       <artifactId>openpdf</artifactId>
-      <version>2.0.5</version>
+      <version>4.0.1</version>
     </dependency>
     <!-- Holds only the DejaVu fonts. -->
     <dependency>

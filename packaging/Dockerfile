@@ -1,6 +1,6 @@
 # The build context is the distribution:
 #   mvn package -DskipTests && docker build -f packaging/Dockerfile -t gossamer node/target/gossamer
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 
 RUN useradd --uid 7401 --user-group --no-create-home --home-dir /var/lib/gossamer gossamer \
     && install -d -o gossamer -g gossamer -m 700 /var/lib/gossamer \

@@ -247,9 +247,9 @@ class DistributionIT {
         }
     }
 
-    /** From 25 on the cache takes no class file of Java 5's age, which picocli's are, and so none that builds on one. */
+    /** The cache takes no class file of Java 5's age, which picocli's are, and so none that builds on one. */
     private static boolean isLeftOutOfTheCache(String line) {
-        return Runtime.version().feature() >= 25 && (line.contains(" picocli.") || line.contains(" io.gossamer.cli."));
+        return line.contains(" picocli.") || line.contains(" io.gossamer.cli.");
     }
 
     @Test
@@ -278,7 +278,7 @@ class DistributionIT {
         }
         Outcome outcome = run(Map.of("PATH", directory.toString()), version(HOME));
         assertThat(outcome.code()).isEqualTo(1);
-        assertThat(outcome.err()).contains("no Java 17 or newer").contains("openjdk-17-jre-headless");
+        assertThat(outcome.err()).contains("no Java 25 or newer").contains("openjdk-25-jre-headless");
     }
 
     @Test
@@ -295,7 +295,7 @@ class DistributionIT {
                         System.getProperty("java.home") + "/bin:/usr/bin:/bin"),
                 version(HOME));
         assertThat(outcome.code()).isZero();
-        assertThat(outcome.err()).contains("JAVA_HOME (/no/java) has no Java 17 or newer; using /");
+        assertThat(outcome.err()).contains("JAVA_HOME (/no/java) has no Java 25 or newer; using /");
     }
 
     @Test

@@ -94,7 +94,7 @@ class TrimmedLibrariesIT {
             }
         }
         // TextField is a field of a PDF form, and reports have no forms.
-        assertThat(icu).containsExactly("com/lowagie/text/pdf/TextField", "io/gossamer/text/HostNames");
+        assertThat(icu).containsExactly("io/gossamer/text/HostNames", "org/openpdf/text/pdf/TextField");
         assertThat(mcp).containsExactly("io/gossamer/cli/mcp");
     }
 

@@ -142,7 +142,7 @@ class SimulationTest {
             if (random.nextBoolean()) {
                 now = expected.firstKey();
                 queue.poll().run();
-                assertThat(ran[0]).isEqualTo(expected.get(now).remove(0));
+                assertThat(ran[0]).isEqualTo(expected.get(now).removeFirst());
                 if (expected.firstEntry().getValue().isEmpty()) {
                     expected.pollFirstEntry();
                 }

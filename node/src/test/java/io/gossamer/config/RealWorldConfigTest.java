@@ -3,6 +3,7 @@ package io.gossamer.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class RealWorldConfigTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void windowsFilesReadLikeCleanOnes(String encoding) throws Exception {
-        GossamerConfig config = load(("\uFEFF" + SAMPLE.replace("\n", "\r\n")).getBytes(encoding));
+        GossamerConfig config = load(("\uFEFF" + SAMPLE.replace("\n", "\r\n")).getBytes(Charset.forName(encoding)));
 
         assertThat(config).isEqualTo(load(SAMPLE));
         assertThat(config.node().tags()).isEqualTo(Map.of("site", "Zürich", "spare", ""));
@@ -40,7 +41,7 @@ class RealWorldConfigTest {
 
     @Test
     void aLegacyCodePageIsReportedWithItsLine() {
-        assertThatThrownBy(() -> load(SAMPLE.getBytes("windows-1252"))).hasMessageContaining("line 4 is not UTF-8");
+        assertThatThrownBy(() -> load(SAMPLE.getBytes(Charset.forName("windows-1252")))).hasMessageContaining("line 4 is not UTF-8");
     }
 
     @Test

@@ -58,6 +58,7 @@ public final class ImageRestoring {
     }
 
     /** Throws {@link FlightFormatException} when the image does not fit; the machine is then in no defined state. */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     public void into(Object machine) {
         Object root = reference(machine);
         if (root != machine) {

@@ -3,6 +3,7 @@ package io.gossamer.swim;
 import io.gossamer.model.MemberState;
 import io.gossamer.model.NodeId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -39,7 +40,7 @@ final class Detours {
             return disseminator.randomCounted(count, Optional.of(subject));
         }
         List<NodeId> reaching = new ArrayList<>(state.links.answering(subject.id(), state.table::byReference));
-        MemberTable.shuffle(reaching, state.random);
+        Collections.shuffle(reaching, state.random);
         Set<NodeId> own = new HashSet<>(state.links.answering(state.self, state.table::byReference));
         Set<MemberEntry> picked = new LinkedHashSet<>();
         last.ifPresent(id -> pick(id, Set.of(), count, picked));

@@ -305,15 +305,8 @@ final class MemberTable {
     /** A shuffled copy: for small tables only. */
     List<MemberEntry> shuffled(RandomGenerator random) {
         List<MemberEntry> copy = new ArrayList<>(entries);
-        shuffle(copy, random);
+        Collections.shuffle(copy, random);
         return copy;
-    }
-
-    /** As {@link Collections#shuffle}, which takes no such generator before Java 21. */
-    static void shuffle(List<?> list, RandomGenerator random) {
-        for (int i = list.size() - 1; i > 0; i--) {
-            Collections.swap(list, i, random.nextInt(i + 1));
-        }
     }
 
     /** One of the unreachable, dead and stopped. */

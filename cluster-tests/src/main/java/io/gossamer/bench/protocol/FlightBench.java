@@ -151,7 +151,7 @@ public final class FlightBench {
 
     private static Cost cost(RecordedSwim recorded, List<Datagram> pings, long startNanos) {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long thread = Thread.currentThread().getId();
+        long thread = Thread.currentThread().threadId();
         List<byte[]> bodies =
                 pings.stream().map(ping -> ping.body().toByteArray()).toList();
         long allocated = threads.getThreadAllocatedBytes(thread);

@@ -103,10 +103,8 @@ public record SystemdHost(Path checkout, Path directory) implements AutoCloseabl
         Files.writeString(file("/etc/resolv.conf"), resolver);
     }
 
-    /** Also removes its trust store, and the libraries that only Java needed. */
     public void removeJava() throws IOException {
-        sh(
-                "apt-get purge -y --autoremove -o DPkg::Options::=--force-unsafe-io openjdk-17-jre-headless ca-certificates-java; ! type java");
+        sh("rm -r /usr/bin/java /usr/lib/jvm; ! type java");
     }
 
     public Path file(String path) {

@@ -60,6 +60,7 @@ public record Component(String name, List<Integer> stages) {
             return stages;
         }
 
+        @SuppressWarnings("ReferenceEquality") // identity is meant
         private List<Integer> sides(String name) {
             List<List<Integer>> sides = new ArrayList<>();
             for (String side : name.split("\\|")) {

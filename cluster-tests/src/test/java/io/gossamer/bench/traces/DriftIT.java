@@ -69,7 +69,7 @@ final class DriftIT {
 
     @Test
     void countsStayWithinTheirHeadroom(@TempDir Path directory) throws Exception {
-        assumeTrue(Runtime.version().feature() == 17, "The counts are those of Java 17");
+        assumeTrue(Runtime.version().feature() == 25, "The counts are those of Java 25");
         Path classes = directory.resolve("classes.log");
         try (MeshProcesses mesh = new MeshProcesses(ClusterTest.launcher(), directory.resolve("mesh"))) {
             DaemonProcess daemon = mesh.add("n1", List.of(), Map.of());

@@ -29,7 +29,7 @@ public record Terminal(
                 Instant::now);
     }
 
-    /** {@code System.console()} asks about stdin too, and means something else from JDK 22 on; the link says it exactly. */
+    /** {@code System.console()} asks about stdin too; the link says it exactly. */
     @SuppressWarnings("SystemConsoleNull") // only where there is no /proc, and then the best that there is
     private static boolean isTerminal() {
         try {

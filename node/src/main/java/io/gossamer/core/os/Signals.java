@@ -14,6 +14,7 @@ public final class Signals {
     private Signals() {}
 
     /** Takes a name such as HUP, and returns false where there is no such signal. */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     public static boolean onEach(String name, Runnable action) {
         try {
             Class<?> signal = Class.forName("sun.misc.Signal");

@@ -21,6 +21,7 @@ public final class BindFailure extends IOException {
         return new io.gossamer.model.Endpoint(host, address.getPort()).toString();
     }
 
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     private static String reason(Throwable thrown) {
         Throwable deepest = thrown;
         while (deepest.getCause() != null && deepest.getCause() != deepest) {

@@ -277,7 +277,7 @@ public final class Ranking {
                                                 fault.proof().onsetMillis()))))
                 .setConfidence(confident ? Cause.HIGH : Cause.MEDIUM)
                 .setScore((confident ? CauseThresholds.CONFIDENT_SCORE : 1)
-                        + fault.support().proof().compareTo(Proof.SYMPTOM) / 10.0)
+                        + (fault.support().proof().ordinal() - Proof.SYMPTOM.ordinal()) / 10.0)
                 .addAllNodes(text.nodes())
                 .addAllEvidence(text.evidence());
         if (complaint.entity().equals(fault.culprit())

@@ -98,7 +98,7 @@ public final class HostReports {
                 return found;
             }
 
-            /** Only the host's own word ends an alert: a disk does not empty because its node fell silent. */
+            // Only the host's own word ends an alert: a disk does not empty because its node fell silent.
             @Override
             public Verdict judge(MeshPicture picture, String key) {
                 NodeId node = HostRule.nodeOf(key);

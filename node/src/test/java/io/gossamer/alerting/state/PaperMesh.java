@@ -221,7 +221,6 @@ public final class PaperMesh {
                 link, new LinkEvidence(link, Optional.of(latest), nothing, Medians.ofNanos(), OptionalLong.empty()));
     }
 
-    /** What a node says of its data directory; without anything it is silent about it. */
     /** What TCP to its API port comes to, as the reporter found out just now. */
     public void checked(String reporter, String about, CheckOutcome tcp) {
         PeerCheck check = PeerCheck.newBuilder()

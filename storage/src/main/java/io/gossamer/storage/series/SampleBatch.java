@@ -18,6 +18,7 @@ public final class SampleBatch {
         add(labelPairs, timeMillis, 0, payload);
     }
 
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     private void add(String[] labelPairs, long timeMillis, double value, byte @Nullable [] payload) {
         LabelSet previous = labels.isEmpty() ? null : labels.get(labels.size() - 1);
         labels.add(previous != null && previous.pairs == labelPairs ? previous : new LabelSet(labelPairs));

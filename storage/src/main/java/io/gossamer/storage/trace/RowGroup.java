@@ -60,6 +60,7 @@ final class RowGroup implements LogRow, LogScan.Group {
     }
 
     /** Notes a read. Returns null unless the rows are known to agree. */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     private @Nullable Agreement read(Object aspect) {
         int divisions = 0;
         for (Agreement each = agreement; each != null; each = each.earlier(), divisions++) {

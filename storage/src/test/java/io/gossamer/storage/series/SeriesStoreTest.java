@@ -364,6 +364,7 @@ class SeriesStoreTest {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker") // twice on purpose
     void aBackupMergesIntoAnotherStoreAnyNumberOfTimes() throws StorageException {
         append(labels("old", "j", 0), now, 5);
         pass(4 * DAY, LIMITS);

@@ -58,6 +58,7 @@ final class LogPurger {
     }
 
     /** Ratis purges only closed segments, and cannot be told to close one. An entry that fills a segment makes every voter close it at the next. */
+    @SuppressWarnings("DistinctVarargsChecker") // twice on purpose
     private void closeSegments(long index) throws IOException {
         if (division.isLeader() && padding.isDone() && (paddedIndex < index || padding.isCompletedExceptionally())) {
             byte[] entry = LogEntry.padding(limits.segmentBytesMax());

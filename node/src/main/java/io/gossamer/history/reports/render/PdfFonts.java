@@ -1,9 +1,9 @@
 package io.gossamer.history.reports.render;
 
-import com.lowagie.text.Chunk;
-import com.lowagie.text.Font;
-import com.lowagie.text.Phrase;
-import com.lowagie.text.pdf.BaseFont;
+import org.openpdf.text.Chunk;
+import org.openpdf.text.Font;
+import org.openpdf.text.Phrase;
+import org.openpdf.text.pdf.BaseFont;
 import java.awt.Color;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -80,6 +80,7 @@ public final class ProbeSettings {
     }
 
     /** Wraps a single pattern in a list, so that it is not split at commas as other lists are. */
+    @SuppressWarnings("ReferenceEquality") // identity is meant
     static RawValue listed(String key, RawValue value) {
         boolean patterns = KEYS.stream().anyMatch(known -> known.path().equals(key) && known.type() == PATTERNS);
         return patterns && value instanceof RawValue.Scalar

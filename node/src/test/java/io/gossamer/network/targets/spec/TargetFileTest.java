@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.gossamer.proto.AddTargetRequest;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,7 +104,7 @@ class TargetFileTest {
 
     private List<AddTargetRequest> read(String text, String encoding) throws Exception {
         return TargetFile.read(
-                Files.write(dir.resolve("targets.yaml"), text.getBytes(encoding)),
+                Files.write(dir.resolve("targets.yaml"), text.getBytes(Charset.forName(encoding))),
                 Map.of("TOKEN", "abc"),
                 true,
                 new ArrayList<>());
