@@ -142,12 +142,16 @@ final class ReplayCommand implements Callable<Integer> {
                 lines.computeIfAbsent(atMs, first -> new ArrayList<>()).add(line);
         Path stores = Files.createTempDirectory("gossamer-replay");
         try {
-            List<Notification> sent = OutageReplay.run(run, rules(), stores, (atMs, found) -> found.causes().stream()
-                    .filter(cause -> verbose)
-                    .limit(3)
-                    .map(Cause::suspect)
-                    .forEach(suspect ->
-                            print.accept(atMs, "    " + suspect.getConfidence() + ": " + suspect.getSummary())));
+            List<Notification> sent = OutageReplay.run(
+                    run,
+                    rules(),
+                    stores,
+                    (atMs, found) -> found.causes().stream()
+                            .filter(cause -> verbose)
+                            .limit(3)
+                            .map(Cause::suspect)
+                            .forEach(suspect -> print.accept(
+                                    atMs, "    " + suspect.getConfidence() + ": " + suspect.getSummary())));
             for (Notification each : sent) {
                 AlertRecord alert = each.alert();
                 print.accept(

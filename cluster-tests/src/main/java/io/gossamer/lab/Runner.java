@@ -121,8 +121,10 @@ public final class Runner {
     private void settle() throws Exception {
         lab.carryOut(new Order("heal", "", List.of()));
         lab.awaitWhole();
-        Await.until("no alert is open", CALM_SECONDS_MAX, () -> MeshView.openAlerts(lab.mesh())
-                .isEmpty());
+        Await.until(
+                "no alert is open",
+                CALM_SECONDS_MAX,
+                () -> MeshView.openAlerts(lab.mesh()).isEmpty());
     }
 
     private void awaitAge(long nanos) throws InterruptedException {

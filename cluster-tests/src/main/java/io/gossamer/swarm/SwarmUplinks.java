@@ -100,16 +100,18 @@ final class SwarmUplinks implements AutoCloseable {
         if (closed || uplink == null) {
             return;
         }
-        uplink.channels().channel(settings.daemon()).ifPresent(channel -> ConsensusGrpc.newStub(channel)
-                .watchControl(
-                        WatchControlRequest.newBuilder()
-                                .setNodeId(ByteString.copyFrom(member.bytes()))
-                                .build(),
-                        new Observer<ControlUpdate>(() -> {}, failure -> {
-                            if (!closed) {
-                                var unused = loop.schedule(() -> follow(member), 5, TimeUnit.SECONDS);
-                            }
-                        })));
+        uplink.channels()
+                .channel(settings.daemon())
+                .ifPresent(channel -> ConsensusGrpc.newStub(channel)
+                        .watchControl(
+                                WatchControlRequest.newBuilder()
+                                        .setNodeId(ByteString.copyFrom(member.bytes()))
+                                        .build(),
+                                new Observer<ControlUpdate>(() -> {}, failure -> {
+                                    if (!closed) {
+                                        var unused = loop.schedule(() -> follow(member), 5, TimeUnit.SECONDS);
+                                    }
+                                })));
     }
 
     void push(SwarmMember member, SummaryBatch batch) {
@@ -132,11 +134,14 @@ final class SwarmUplinks implements AutoCloseable {
             });
             return;
         }
-        uplink.channels().channel(settings.daemon()).ifPresent(channel -> PeerGrpc.newStub(channel)
-                .withDeadlineAfter(9, TimeUnit.SECONDS)
-                .pushSummaries(
-                        batch,
-                        new Observer<SummaryAck>(acknowledged::incrementAndGet, failure -> fail(failure.toString()))));
+        uplink.channels()
+                .channel(settings.daemon())
+                .ifPresent(channel -> PeerGrpc.newStub(channel)
+                        .withDeadlineAfter(9, TimeUnit.SECONDS)
+                        .pushSummaries(
+                                batch,
+                                new Observer<SummaryAck>(
+                                        acknowledged::incrementAndGet, failure -> fail(failure.toString()))));
     }
 
     private List<String> failedBundles() {

@@ -40,9 +40,10 @@ public final class Cli {
     }
 
     public static void awaitOutput(DaemonProcess node, String words, String expected) {
-        Await.until("'" + expected + "' from `" + words + "` on " + node, WAIT_SECONDS, () -> at(node, words)
-                .text()
-                .contains(expected));
+        Await.until(
+                "'" + expected + "' from `" + words + "` on " + node,
+                WAIT_SECONDS,
+                () -> at(node, words).text().contains(expected));
     }
 
     /** Ends a drain that does not exist: a Raft write without any effect. */

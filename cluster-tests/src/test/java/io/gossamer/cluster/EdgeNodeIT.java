@@ -43,17 +43,25 @@ class EdgeNodeIT extends ClusterTest {
         assertThat(former).isIn(n1, n2);
         DaemonProcess heir = former.equals(n1) ? n2 : n1;
         restartWith(former, "GOSSAMER_RAFT__NEVER_VOTE");
-        Await.until("the last eligible node is the only voter", 120, () -> mesh.running().stream()
-                .allMatch(daemon -> voters(daemon).equals(List.of(heir.name()))));
+        Await.until(
+                "the last eligible node is the only voter",
+                120,
+                () -> mesh.running().stream().allMatch(daemon -> voters(daemon).equals(List.of(heir.name()))));
         mesh.awaitComplete(120);
         assertThat(heir.api().silences(SilencesRequest.getDefaultInstance()).getSilencesList())
                 .hasSize(1);
 
         n3.kill();
-        Await.until("n3 is forgotten everywhere", 120, () -> mesh.running().stream()
-                .noneMatch(daemon -> MeshProcesses.memberNames(daemon).contains("n3")));
-        Await.until("no alert about it is left", 60, () -> Witness.firing(former).stream()
-                .noneMatch(alert -> alert.getSubject().contains("n3")));
+        Await.until(
+                "n3 is forgotten everywhere",
+                120,
+                () -> mesh.running().stream()
+                        .noneMatch(daemon -> MeshProcesses.memberNames(daemon).contains("n3")));
+        Await.until(
+                "no alert about it is left",
+                60,
+                () -> Witness.firing(former).stream()
+                        .noneMatch(alert -> alert.getSubject().contains("n3")));
         assertThat(voters(former)).containsExactly(heir.name());
     }
 

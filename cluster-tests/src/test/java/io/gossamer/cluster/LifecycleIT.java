@@ -73,11 +73,14 @@ class LifecycleIT extends ClusterTest {
         mesh.awaitVoters(3, 60);
         // The founder itself dies: it has no join list at all, so only its memory of peers can bring it back.
         n1.kill();
-        Await.until("an alert about n1 fires at both", 60, () -> List.of(n2, n3).stream()
-                .allMatch(daemon -> alerts(daemon).stream()
-                        .anyMatch(alert -> alert.getRule().equals("node_unreachable")
-                                && alert.getSubject().equals("n1")
-                                && alert.getState() == io.gossamer.proto.AlertState.FIRING)));
+        Await.until(
+                "an alert about n1 fires at both",
+                60,
+                () -> List.of(n2, n3).stream()
+                        .allMatch(daemon -> alerts(daemon).stream()
+                                .anyMatch(alert -> alert.getRule().equals("node_unreachable")
+                                        && alert.getSubject().equals("n1")
+                                        && alert.getState() == io.gossamer.proto.AlertState.FIRING)));
         assertThat(alerts(n2))
                 .as("links of a dead node are inhibited")
                 .noneMatch(alert -> alert.getRule().startsWith("link_")
@@ -85,8 +88,10 @@ class LifecycleIT extends ClusterTest {
                         && !alert.getInhibited());
         n1.start();
         mesh.awaitComplete(60);
-        Await.until("resolved", 60, () -> alerts(n2).stream()
-                .noneMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING));
+        Await.until(
+                "resolved",
+                60,
+                () -> alerts(n2).stream().noneMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING));
         assertThat(mesh.identities()).hasSize(2);
     }
 
@@ -94,9 +99,12 @@ class LifecycleIT extends ClusterTest {
     void aNodeThatLeavesIsGoneForGoodAndRaisesNothing() throws Exception {
         threeNodes();
         n3.api().leave(LeaveRequest.getDefaultInstance());
-        Await.until("n3 left at both", 60, () -> List.of(n1, n2).stream()
-                .allMatch(daemon -> member(daemon, "n3").getState() == MemberState.LEFT
-                        || member(daemon, "n3").getId().isEmpty()));
+        Await.until(
+                "n3 left at both",
+                60,
+                () -> List.of(n1, n2).stream()
+                        .allMatch(daemon -> member(daemon, "n3").getState() == MemberState.LEFT
+                                || member(daemon, "n3").getId().isEmpty()));
         assertThat(n3.exitCode(60)).isZero();
         Thread.sleep(8_000); // longer than a kill would need to fire
         // That a host is late is true on a busy machine, and says nothing about who left.
@@ -116,9 +124,12 @@ class LifecycleIT extends ClusterTest {
         Await.until("the drain is known", 60, () -> member(n2, "n3").hasDrainedUntil());
         n3.kill();
         Await.until("n3 unreachable", 60, () -> member(n1, "n3").getState() == MemberState.UNREACHABLE);
-        Await.until("its alert would page somebody", 60, () -> alerts(n1).stream()
-                .anyMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING
-                        && alert.getSubject().contains("n3")));
+        Await.until(
+                "its alert would page somebody",
+                60,
+                () -> alerts(n1).stream()
+                        .anyMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING
+                                && alert.getSubject().contains("n3")));
         assertThat(alerts(n1))
                 .noneMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING
                         && alert.getSubject().contains("n3")
@@ -133,8 +144,10 @@ class LifecycleIT extends ClusterTest {
         n2 = mesh.add("n2", List.of(n1.gossipAddress()), Map.of()).start();
         mesh.awaitComplete(150);
         n2.kill();
-        Await.until("n1 is alone", 60, () -> alerts(n1).stream()
-                .anyMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING));
+        Await.until(
+                "n1 is alone",
+                60,
+                () -> alerts(n1).stream().anyMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING));
         ForgetRequest gone = ForgetRequest.newBuilder().setNode("n2").build();
         assertThatThrownBy(() -> n1.api().forget(gone)).hasMessageContaining("gossamer forget n2 --yes");
         n1.api().forget(gone.toBuilder().setConfirmed(true).build());
@@ -150,15 +163,20 @@ class LifecycleIT extends ClusterTest {
     void aForgottenNodeResolvesItsAlert() throws Exception {
         threeNodes();
         n3.kill();
-        Await.until("firing", 60, () -> alerts(n1).stream()
-                .anyMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING));
+        Await.until(
+                "firing",
+                60,
+                () -> alerts(n1).stream().anyMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING));
         // n2 is asked, and concludes for itself: a slot later, maybe
         Await.until("n2 agrees", 60, () -> member(n2, "n3").getState() == MemberState.UNREACHABLE);
         n2.api().forget(ForgetRequest.newBuilder().setNode("n3").build());
-        Await.until("resolved everywhere and out of the view", 60, () -> List.of(n1, n2).stream()
-                .allMatch(daemon -> alerts(daemon).stream()
-                                .noneMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING)
-                        && !MeshProcesses.memberNames(daemon).contains("n3")));
+        Await.until(
+                "resolved everywhere and out of the view",
+                60,
+                () -> List.of(n1, n2).stream()
+                        .allMatch(daemon -> alerts(daemon).stream()
+                                        .noneMatch(alert -> alert.getState() == io.gossamer.proto.AlertState.FIRING)
+                                && !MeshProcesses.memberNames(daemon).contains("n3")));
     }
 
     @Test

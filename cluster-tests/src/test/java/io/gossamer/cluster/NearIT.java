@@ -59,8 +59,10 @@ class NearIT extends ClusterTest {
         }
         mesh.awaitComplete(120);
         for (DaemonProcess asked : mesh.running()) {
-            Await.until(asked + " knows who is near whom", 180, () -> withBothKinds(asked)
-                    .isPresent());
+            Await.until(
+                    asked + " knows who is near whom",
+                    180,
+                    () -> withBothKinds(asked).isPresent());
         }
         Await.until(
                 "a cell is estimated",

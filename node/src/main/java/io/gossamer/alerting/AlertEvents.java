@@ -52,12 +52,11 @@ final class AlertEvents {
 
     /** A node that catches up applies in a second what was decided in an hour: of that only what still fires is worth a word. */
     void tell(AlertRecord alert) {
-        StateMoment since =
-                switch (alert.getPhase()) {
-                    case PHASE_FIRING -> alert.getFiringAt();
-                    case PHASE_RESOLVED -> alert.getResolvedAt();
-                    default -> alert.getPendingAt();
-                };
+        StateMoment since = switch (alert.getPhase()) {
+            case PHASE_FIRING -> alert.getFiringAt();
+            case PHASE_RESOLVED -> alert.getResolvedAt();
+            default -> alert.getPendingAt();
+        };
         String decided = Long.toString(since.getWallUnixMillis());
         String phase = alert.getPhase().name().replace("PHASE_", "").toLowerCase(Locale.ROOT);
         // The log is replayed at every start. The earlier events cover a leader whose clock is ahead.

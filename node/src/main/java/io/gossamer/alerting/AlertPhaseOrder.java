@@ -28,12 +28,11 @@ final class AlertPhaseOrder {
         if (alert.getPhase() == RESOLVED) {
             return 0;
         }
-        int severity =
-                switch (alert.getSeverity()) {
-                    case "critical" -> 0;
-                    case "warning" -> 1;
-                    default -> 2;
-                };
+        int severity = switch (alert.getSeverity()) {
+            case "critical" -> 0;
+            case "warning" -> 1;
+            default -> 2;
+        };
         return 2 * severity + (alert.getCauseId().isEmpty() ? 0 : 1);
     }
 

@@ -76,9 +76,12 @@ public final class AlertService {
     void register(RpcRegistry rpcs) {
         rpcs.async(MeshGrpc.getAlertsMethod(), Permission.READ, (request, caller) -> alerts(request));
         rpcs.unary(MeshGrpc.getSilencesMethod(), Permission.READ, (request, caller) -> silences(request));
-        rpcs.async(MeshGrpc.getRulesMethod(), Permission.READ, (request, caller) -> groupRules
-                .get()
-                .thenApply(more -> rules().toBuilder().addAllRules(more).build()));
+        rpcs.async(
+                MeshGrpc.getRulesMethod(),
+                Permission.READ,
+                (request, caller) -> groupRules
+                        .get()
+                        .thenApply(more -> rules().toBuilder().addAllRules(more).build()));
         rpcs.async(MeshGrpc.getAcknowledgeMethod(), Permission.OPERATE, (request, caller) -> acknowledge(request));
         rpcs.async(MeshGrpc.getCloseAlertMethod(), Permission.OPERATE, (request, caller) -> close(request));
         rpcs.async(MeshGrpc.getAddNoteMethod(), Permission.OPERATE, (request, caller) -> notes.add(request));
@@ -120,9 +123,10 @@ public final class AlertService {
     public AlertsReply localAlerts(AlertsRequest request) {
         MembershipView view = members.view();
         AlertsReply reply = AlertViews.alerts(
-                replication.control().view(), loop.parts().fallback().alerts(), request, node -> MemberMapper.ref(
-                                view, node)
-                        .getName());
+                replication.control().view(),
+                loop.parts().fallback().alerts(),
+                request,
+                node -> MemberMapper.ref(view, node).getName());
         AlertsReply.Builder sourced = reply.toBuilder()
                 .setSource(MemberMapper.ref(view, members.self()).getName());
         if (!request.getBrief()) {

@@ -97,11 +97,13 @@ public final class AlertingModule implements NodeModule {
     }
 
     private void proposeRefreshToken(RefreshTokenRecord token) {
-        var unused = replication.decisions().decide(stamp -> Command.newBuilder()
-                .setVersion(ControlState.VERSION)
-                .setStamp(stamp)
-                .setRefreshToken(token)
-                .build());
+        var unused = replication
+                .decisions()
+                .decide(stamp -> Command.newBuilder()
+                        .setVersion(ControlState.VERSION)
+                        .setStamp(stamp)
+                        .setRefreshToken(token)
+                        .build());
     }
 
     /** Only the leader does this, because some providers revoke a grant whose token is used twice. */

@@ -74,9 +74,12 @@ final class AlertmanagerApi {
 
     void register(HttpRoutes http) {
         read(http, "status", call -> status());
-        read(http, "receivers", call -> parts.get().receivers().alertReceivers().stream()
-                .map(name -> object("name", name))
-                .toList());
+        read(
+                http,
+                "receivers",
+                call -> parts.get().receivers().alertReceivers().stream()
+                        .map(name -> object("name", name))
+                        .toList());
         read(http, "alerts", this::alerts);
         read(http, "alerts/groups", this::groups);
         read(http, "silences", this::silences);

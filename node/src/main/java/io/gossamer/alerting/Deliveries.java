@@ -56,8 +56,9 @@ final class Deliveries {
         this.replication = replication;
         this.tally = tally;
         this.deputy = new Deputy(context.self());
-        this.health = new DeliveryHealth(context.clock(), (kind, receiver, text) -> context.events()
-                .add(kind, receiver, text, Map.of("receiver", receiver)));
+        this.health = new DeliveryHealth(
+                context.clock(),
+                (kind, receiver, text) -> context.events().add(kind, receiver, text, Map.of("receiver", receiver)));
         this.dispatcher = new Dispatcher(new Dispatcher.Environment(
                 sender(),
                 this::propose,
@@ -95,8 +96,10 @@ final class Deliveries {
         current = next;
         health.forget(name -> before == null || !before.fingerprint(name).equals(next.fingerprint(name)));
         dispatcher.configure(next.routing(), next.allChannels());
-        next.entries().keySet().forEach(name -> List.of("sent", "refused", "failed_attempts")
-                .forEach(counter -> tally.add(counter, name, 0)));
+        next.entries()
+                .keySet()
+                .forEach(name ->
+                        List.of("sent", "refused", "failed_attempts").forEach(counter -> tally.add(counter, name, 0)));
     }
 
     private void followLeader(RaftView raft) {

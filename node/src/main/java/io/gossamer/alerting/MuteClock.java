@@ -57,9 +57,12 @@ final class MuteClock {
     }
 
     void register(RpcRegistry rpcs) {
-        rpcs.unary(ClocksGrpc.getReadClockMethod(), Permission.PEER, (request, caller) -> ReadClockReply.newBuilder()
-                .setUnixMillis(clock.wallMillis())
-                .build());
+        rpcs.unary(
+                ClocksGrpc.getReadClockMethod(),
+                Permission.PEER,
+                (request, caller) -> ReadClockReply.newBuilder()
+                        .setUnixMillis(clock.wallMillis())
+                        .build());
     }
 
     /** Called after each evaluation. */
@@ -134,11 +137,13 @@ final class MuteClock {
                 .setSoleClock(soleClock)
                 .build();
         if (MuteTimes.isNeeded(replication.control().view(), retime, replication.stateNanosNow())) {
-            var unused = replication.decisions().decide(stamp -> Command.newBuilder()
-                    .setVersion(ControlState.VERSION)
-                    .setStamp(stamp)
-                    .setRetimeMutes(retime)
-                    .build());
+            var unused = replication
+                    .decisions()
+                    .decide(stamp -> Command.newBuilder()
+                            .setVersion(ControlState.VERSION)
+                            .setStamp(stamp)
+                            .setRetimeMutes(retime)
+                            .build());
         }
     }
 }

@@ -179,8 +179,9 @@ public final class CallsModule implements NodeModule {
     private void readReports() {
         for (CallReport report : reader.read(context.clock().wallMillis())) {
             status.add(report, nowNanos());
-            local.questionsAbout(report).ifPresent(owners -> await(host.callers(owners))
-                    .ifPresent(found -> local.addCallers(owners, found, report.getAtMillis())));
+            local.questionsAbout(report)
+                    .ifPresent(owners -> await(host.callers(owners))
+                            .ifPresent(found -> local.addCallers(owners, found, report.getAtMillis())));
             CallWindow window = builder.build(report);
             List<CallParty> questions = remote.takeQuestions(report.getAtMillis());
             List<CallParty> answers = questions.isEmpty()

@@ -70,12 +70,13 @@ final class PartyService {
     }
 
     private CompletableFuture<ResolveCallPartiesReply> answer(ResolveCallPartiesRequest request) {
-        return parties().thenApply(mesh -> ResolveCallPartiesReply.newBuilder()
-                .addAllParties(request.getPartiesList().stream()
-                        .limit(RemoteParties.QUESTIONS_MAX)
-                        .map(question -> mesh.resolve(request.getNode(), question))
-                        .toList())
-                .build());
+        return parties()
+                .thenApply(mesh -> ResolveCallPartiesReply.newBuilder()
+                        .addAllParties(request.getPartiesList().stream()
+                                .limit(RemoteParties.QUESTIONS_MAX)
+                                .map(question -> mesh.resolve(request.getNode(), question))
+                                .toList())
+                        .build());
     }
 
     private synchronized CompletableFuture<MeshParties> parties() {

@@ -25,8 +25,9 @@ public final class MuteTimes {
 
     /** Whether the command would change anything. */
     public static boolean isNeeded(ControlView view, RetimeMutes retime, long stateNanos) {
-        return view.silences().values().stream().anyMatch(silence -> !retimed(silence, retime, stateNanos)
-                        .equals(silence))
+        return view.silences().values().stream()
+                        .anyMatch(
+                                silence -> !retimed(silence, retime, stateNanos).equals(silence))
                 || view.drains().values().stream()
                         .anyMatch(drain -> !retimed(drain, retime, stateNanos).equals(drain));
     }

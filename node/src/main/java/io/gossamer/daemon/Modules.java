@@ -156,9 +156,10 @@ final class Modules implements AutoCloseable {
         add(new SecurityModule(context, security, membership, replication, links.meter()::use));
         InstrumentModule instruments = add(new InstrumentModule(context, membership, replication, links));
         MirrorModule mirror = new MirrorModule(
-                context, membership, replication.control()::view, () -> config.section(TracingConfig.SECTION)
-                        .limits()
-                        .keptRetention());
+                context,
+                membership,
+                replication.control()::view,
+                () -> config.section(TracingConfig.SECTION).limits().keptRetention());
         TelemetryModule telemetry = add(new TelemetryModule(
                 context, membership, mirror, registry.metrics().meters(), new SecretDigest(security::labelKey)));
         AccessLogs.Topics logged = AccessLogs.follow(telemetry, clock);

@@ -78,30 +78,26 @@ public final class Runbook {
                 cause.getNodesList(),
                 cause.getService(),
                 cause.getOnset().getSeconds());
-        Stream<Optional<String>> own =
-                switch (cause.getMechanism()) {
-                    case "crashed", "halted", "unready" -> Stream.of(place.workload(), place.changes());
-                    case "stopped", "restarted", "error", "changed", "warning", "failing", "certificate" ->
-                        Stream.of(place.logs(), place.changes());
-                    case "frozen", "closed", "misdirected" -> Stream.of(place.programs(), place.changes());
-                    case "unresolved", "unreachable" -> Stream.of(place.calls(), place.changes());
-                    case "limit" -> Stream.of(place.logs(), place.host());
-                    case "hog", "busy" -> Stream.of(place.host(), place.programs());
-                    case "crowded", "no_answer", "saturated" -> Stream.of(place.calls(), place.programs());
-                    default -> Stream.empty();
-                };
-        Stream<Optional<String>> ofKind =
-                switch (cause.getKind()) {
-                    case "host" -> Stream.of(place.host(), place.links());
-                    case "network" -> Stream.of(place.path(), place.links());
-                    default ->
-                        Stream.of(
-                                cause.getExampleTracesList().stream()
-                                        .findFirst()
-                                        .flatMap(id -> command("trace %s", id)),
-                                place.services(),
-                                place.logs());
-                };
+        Stream<Optional<String>> own = switch (cause.getMechanism()) {
+            case "crashed", "halted", "unready" -> Stream.of(place.workload(), place.changes());
+            case "stopped", "restarted", "error", "changed", "warning", "failing", "certificate" ->
+                Stream.of(place.logs(), place.changes());
+            case "frozen", "closed", "misdirected" -> Stream.of(place.programs(), place.changes());
+            case "unresolved", "unreachable" -> Stream.of(place.calls(), place.changes());
+            case "limit" -> Stream.of(place.logs(), place.host());
+            case "hog", "busy" -> Stream.of(place.host(), place.programs());
+            case "crowded", "no_answer", "saturated" -> Stream.of(place.calls(), place.programs());
+            default -> Stream.empty();
+        };
+        Stream<Optional<String>> ofKind = switch (cause.getKind()) {
+            case "host" -> Stream.of(place.host(), place.links());
+            case "network" -> Stream.of(place.path(), place.links());
+            default ->
+                Stream.of(
+                        cause.getExampleTracesList().stream().findFirst().flatMap(id -> command("trace %s", id)),
+                        place.services(),
+                        place.logs());
+        };
         return first(Stream.concat(own, ofKind));
     }
 

@@ -18,8 +18,9 @@ final class ArchivedIncidents {
     /** Throws {@link CallFailure} if no record has the id. */
     static Incident of(String alertId, PastIncidentsReply related) {
         List<PastIncident> records = related.getIncidentsList();
-        List<Incident> incidents =
-                Incidents.of(records.stream().map(ArchivedIncidents::alert).toList(), id -> records.stream()
+        List<Incident> incidents = Incidents.of(
+                records.stream().map(ArchivedIncidents::alert).toList(),
+                id -> records.stream()
                         .filter(each -> each.getId().equals(id) && each.hasCause())
                         .map(PastIncident::getCause)
                         .findFirst());

@@ -39,8 +39,10 @@ final class Baselines {
             Set<String> services) {
         Period withSpans = sampler.timeWithSpans(new TimeRange(Math.max(0, startNanos - LOOKBACK_NANOS), startNanos));
         Period own = before(
-                startNanos, withSpans, SymptomAlerts.troubledTimes(view, config.interval(), name -> services.stream()
-                        .anyMatch(name::equalsIgnoreCase)));
+                startNanos,
+                withSpans,
+                SymptomAlerts.troubledTimes(
+                        view, config.interval(), name -> services.stream().anyMatch(name::equalsIgnoreCase)));
         Period calm = before(startNanos, withSpans, SymptomAlerts.troubledTimes(view, config.interval(), name -> true));
         if (!calm.equals(own) && isComparable(calm, own)) {
             Baseline baseline = draw(sampler, calm, slow);

@@ -228,8 +228,9 @@ public final class EvidenceModule implements NodeModule {
                 .map(alert -> alert.getLabelsOrDefault("target", ""))
                 .collect(Collectors.toSet());
         EvidenceFrame.Leader.Builder alerts = EvidenceFrames.leader(picture, troubled::contains).toBuilder();
-        alerts.getHostAlertsBuilderList().forEach(alert -> alert.clearEvidence()
-                .setSummary(EvidenceFrames.withoutQuotation(alert.getSummary())));
+        alerts.getHostAlertsBuilderList()
+                .forEach(
+                        alert -> alert.clearEvidence().setSummary(EvidenceFrames.withoutQuotation(alert.getSummary())));
         alerts.getNetworkAlertsBuilderList()
                 .forEach(alert -> alert.clearEvidence().getDetailsBuilder().clearLastMinutes());
         if (!alerts.build().equals(savedAlerts)) {

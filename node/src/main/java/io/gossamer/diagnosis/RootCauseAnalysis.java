@@ -217,18 +217,22 @@ final class RootCauseAnalysis {
                         && cause.alarming()
                         && changed.stream().noneMatch(Cause::isConfident))
                 .toList();
-        return Stream.concat(lasting.stream(), changed.stream().filter(cause -> lasting.stream()
-                        .noneMatch(other -> other.suspect()
-                                .getIdentity()
-                                .equals(cause.suspect().getIdentity()))))
+        return Stream.concat(
+                        lasting.stream(),
+                        changed.stream()
+                                .filter(cause -> lasting.stream()
+                                        .noneMatch(other -> other.suspect()
+                                                .getIdentity()
+                                                .equals(cause.suspect().getIdentity()))))
                 .toList();
     }
 
     /** Says "nothing stands out" only of traffic that was compared. */
     static String conclusion(
             List<CauseSuspect> suspects, Sample sample, Baseline baseline, String service, boolean complete) {
-        Optional<CauseSuspect> best = suspects.stream().findFirst().filter(first -> !first.getConfidence()
-                .equals(Cause.LOW));
+        Optional<CauseSuspect> best = suspects.stream()
+                .findFirst()
+                .filter(first -> !first.getConfidence().equals(Cause.LOW));
         if (best.isPresent()) {
             return best.get().getSummary();
         }

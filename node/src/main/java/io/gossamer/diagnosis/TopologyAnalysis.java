@@ -336,8 +336,9 @@ public final class TopologyAnalysis {
         mesh.stoppedHosts().observe(inquiry, facts);
         new LinkAlertSource(view.open().values()).observe(inquiry, facts);
         Topology around = new Topology(facts);
-        if (complaints.stream().anyMatch(complaint -> around.reach(complaint.entity()).stream()
-                .anyMatch(entity -> entity.is(Entity.Kind.INSTANCE)))) {
+        if (complaints.stream()
+                .anyMatch(complaint -> around.reach(complaint.entity()).stream()
+                        .anyMatch(entity -> entity.is(Entity.Kind.INSTANCE)))) {
             new ChangeSource(mesh.changes(
                             inquiry.onsetMillis() - Duration.ofDays(1).toMillis(), inquiry.nowMillis() + 1))
                     .observe(inquiry, facts);

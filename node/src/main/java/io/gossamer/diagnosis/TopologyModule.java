@@ -161,9 +161,11 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     /** Only the name of a target is looked up in DNS. Any other comes from a log or a span, where a stranger may have put it. */
     @Override
     public Optional<String> nodeAt(String address) {
-        return platform.nodeAt(address).or(() -> traces.nodeAt(address)).or(() -> lookUp(address).stream()
-                .flatMap(each -> traces.nodeAt(each).stream())
-                .findFirst());
+        return platform.nodeAt(address)
+                .or(() -> traces.nodeAt(address))
+                .or(() -> lookUp(address).stream()
+                        .flatMap(each -> traces.nodeAt(each).stream())
+                        .findFirst());
     }
 
     /** A target's name is the one that its users know. A reverse lookup often gives only the hosting provider's. */

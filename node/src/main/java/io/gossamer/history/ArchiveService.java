@@ -44,18 +44,27 @@ final class ArchiveService implements AutoCloseable {
     }
 
     void register(RpcRegistry rpcs) {
-        nodes.serve(rpcs, ArchiveGrpc.getHoldingsMethod(), Permission.PEER, request -> new LocalSeries(
-                        store.requireArchive())
-                .holdings(request));
-        nodes.serve(rpcs, ArchiveGrpc.getScanSeriesMethod(), Permission.PEER, request -> new LocalSeries(
-                        store.requireArchive())
-                .scan(request));
-        nodes.serveSums(rpcs, HistorySumsGrpc.getSumGroupsMethod(), Aggregation::fold);
-        nodes.serve(rpcs, ArchiveGrpc.getHistoryUsageMethod(), Permission.READ, request -> store.requireArchive()
-                .usage(ArchiveConfig.policy(context.config())));
         nodes.serve(
-                rpcs, ArchiveGrpc.getBackupMethod(), Permission.ADMIN, request -> new Backups(store.requireArchive())
-                        .page(request.getCursor()));
+                rpcs,
+                ArchiveGrpc.getHoldingsMethod(),
+                Permission.PEER,
+                request -> new LocalSeries(store.requireArchive()).holdings(request));
+        nodes.serve(
+                rpcs,
+                ArchiveGrpc.getScanSeriesMethod(),
+                Permission.PEER,
+                request -> new LocalSeries(store.requireArchive()).scan(request));
+        nodes.serveSums(rpcs, HistorySumsGrpc.getSumGroupsMethod(), Aggregation::fold);
+        nodes.serve(
+                rpcs,
+                ArchiveGrpc.getHistoryUsageMethod(),
+                Permission.READ,
+                request -> store.requireArchive().usage(ArchiveConfig.policy(context.config())));
+        nodes.serve(
+                rpcs,
+                ArchiveGrpc.getBackupMethod(),
+                Permission.ADMIN,
+                request -> new Backups(store.requireArchive()).page(request.getCursor()));
         nodes.serve(rpcs, ArchiveGrpc.getRestoreMethod(), Permission.ADMIN, this::restore);
         nodes.answerLocally(
                 ArchiveGrpc.getTimelineMethod(),

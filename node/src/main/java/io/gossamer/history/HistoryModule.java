@@ -82,9 +82,11 @@ public final class HistoryModule implements NodeModule {
         AlertsRequest all = AlertsRequest.newBuilder().setIncludeResolved(true).build();
         this.archiver = store.archive()
                 .map(archive -> new Archiver(
-                        context, archive, membership::view, replication.control()::view, () -> alerting.service()
-                                .localAlerts(all)
-                                .getAlertsList()));
+                        context,
+                        archive,
+                        membership::view,
+                        replication.control()::view,
+                        () -> alerting.service().localAlerts(all).getAlertsList()));
         this.nodes = new MeshNodes(
                 members,
                 membership.fanout(),

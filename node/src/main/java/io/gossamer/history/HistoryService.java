@@ -122,11 +122,12 @@ public final class HistoryService {
                     if (!Fanout.isSilence(failure)) {
                         throw CallFailure.of(failure);
                     }
-                    return fullestCopy(from, to, there).thenApply(copy -> copy.toBuilder()
-                            .setFrom(from)
-                            .setTo(to)
-                            .addUnreached(fanout.unreached(from, failure))
-                            .build());
+                    return fullestCopy(from, to, there)
+                            .thenApply(copy -> copy.toBuilder()
+                                    .setFrom(from)
+                                    .setTo(to)
+                                    .addUnreached(fanout.unreached(from, failure))
+                                    .build());
                 });
     }
 
@@ -143,7 +144,8 @@ public final class HistoryService {
                 .exceptionally(failure -> empty);
         return fanout.all(others, Fanout.call(MeshGrpc.getHistoryMethod(), request))
                 .thenCombine(
-                        own, (gathered, mine) -> Stream.concat(Stream.of(mine), gathered.replies().values().stream())
+                        own,
+                        (gathered, mine) -> Stream.concat(Stream.of(mine), gathered.replies().values().stream())
                                 .max(Comparator.comparingLong(reply -> reply.getPointsList().stream()
                                         .mapToLong(point -> point.getMeasures().getSent())
                                         .sum()))

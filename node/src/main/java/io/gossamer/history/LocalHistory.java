@@ -107,8 +107,10 @@ final class LocalHistory {
             SortedMap<Long, LinkSummary> points = new TreeMap<>();
             for (LinkId link : links) {
                 reader.readSteps(link, from, end, step, wanted)
-                        .forEach(point ->
-                                points.merge(point.window().startUnixMillis(), point, (a, b) -> new Rollup(a, step)
+                        .forEach(point -> points.merge(
+                                point.window().startUnixMillis(),
+                                point,
+                                (a, b) -> new Rollup(a, step)
                                         .add(asLink(a.link(), b))
                                         .summary()));
             }

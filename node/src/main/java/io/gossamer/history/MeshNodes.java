@@ -96,10 +96,12 @@ public final class MeshNodes implements ArchiveNodes {
                 .setStartUnixMillis(scan.getStartUnixMillis())
                 .setEndUnixMillis(scan.getEndUnixMillis())
                 .build();
-        return askSelf(ArchiveGrpc.getHoldingsMethod(), period).thenApply(held -> held.getOriginalsList().stream()
-                .filter(origin -> origin.getId().equals(members.self().toString()))
-                .findAny()
-                .orElseThrow(() -> new CallFailure(CallFailure.Kind.NOT_FOUND, "no history in that period", "")));
+        return askSelf(ArchiveGrpc.getHoldingsMethod(), period)
+                .thenApply(held -> held.getOriginalsList().stream()
+                        .filter(origin -> origin.getId().equals(members.self().toString()))
+                        .findAny()
+                        .orElseThrow(
+                                () -> new CallFailure(CallFailure.Kind.NOT_FOUND, "no history in that period", "")));
     }
 
     /** Sets how this node answers a method. */

@@ -29,11 +29,13 @@ public final class ProgramCopies {
             MirrorModule mirror,
             HostQuery<ProgramsRequest, HostPrograms> query,
             Function<ProgramsRequest, CompletableFuture<HostPrograms>> local) {
-        mirror.add(new SnapshotFeed(NAME, PERIOD, () -> local.apply(
-                        ProgramsRequest.newBuilder().setAll(true).build())
-                .handle((programs, failure) -> Optional.ofNullable(programs))
-                .completeOnTimeout(Optional.empty(), WAIT_MILLIS, TimeUnit.MILLISECONDS)
-                .join()));
+        mirror.add(new SnapshotFeed(
+                NAME,
+                PERIOD,
+                () -> local.apply(ProgramsRequest.newBuilder().setAll(true).build())
+                        .handle((programs, failure) -> Optional.ofNullable(programs))
+                        .completeOnTimeout(Optional.empty(), WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                        .join()));
         CopyReads.Query<ProgramsRequest, HostPrograms> copies =
                 mirror.reads().declare(NAME, ProgramsRequest.parser(), HostPrograms.parser(), ProgramCopies::answer);
         // A list of the whole mesh says what runs now.

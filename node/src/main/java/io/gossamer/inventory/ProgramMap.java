@@ -57,9 +57,11 @@ public final class ProgramMap {
     private void add(String node, Program program, Facts facts) {
         Entity instance = new Entity(Entity.Kind.INSTANCE, node, program.getName(), programs.size());
         programs.put(instance, program);
-        program.getServiceAddressesList().forEach(service -> behindServices
-                .computeIfAbsent(endpoint("", service.getAddress(), service.getPort()), first -> new ArrayList<>())
-                .add(program));
+        program.getServiceAddressesList()
+                .forEach(service -> behindServices
+                        .computeIfAbsent(
+                                endpoint("", service.getAddress(), service.getPort()), first -> new ArrayList<>())
+                        .add(program));
         program.getAddressesList()
                 .forEach(address -> facts.add(endpoint(node, address, 0), Kind.RESOLVES_TO, instance, 0));
         // A running program has listened later than one that has ended.
@@ -113,8 +115,9 @@ public final class ProgramMap {
         int port = Integer.parseInt(name.group(2));
         return calleeNode.isEmpty()
                 ? resolve(fromNode, name.group(1), port)
-                : Optional.of(calleeNode).filter(name.group(1)::equals).flatMap(node -> resolve(node, node, port)
-                        .or(() -> resolve(node, "localhost", port)));
+                : Optional.of(calleeNode)
+                        .filter(name.group(1)::equals)
+                        .flatMap(node -> resolve(node, node, port).or(() -> resolve(node, "localhost", port)));
     }
 
     /** A socket does not tell which of a service's pods it reached. */

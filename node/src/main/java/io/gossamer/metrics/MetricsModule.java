@@ -104,8 +104,10 @@ public final class MetricsModule implements NodeModule, ScrapeRegistry {
         this.requireSender = requireSender;
         this.accepting = accepting;
         this.traces = traces;
-        series = new LocalSeries(context.dataDirectory().resolve("series"), context.clock(), () -> context.config()
-                .section(SeriesConfig.SECTION));
+        series = new LocalSeries(
+                context.dataDirectory().resolve("series"),
+                context.clock(),
+                () -> context.config().section(SeriesConfig.SECTION));
         otlp = new OtlpStore(series, context.clock(), context.config().node().name());
         if (Files.isDirectory(context.dataDirectory().resolve("traces"))) {
             otlp.expect(migrated);

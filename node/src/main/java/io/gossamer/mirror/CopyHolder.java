@@ -108,12 +108,13 @@ public final class CopyHolder implements AutoCloseable {
     }
 
     private boolean wasComplete(Copy copy) {
-        return feeds.keySet().stream().allMatch(feed -> copy.ageMillis(feed)
-                .filter(age -> presence.isCoveredBy(CopyCoverage.newBuilder()
-                        .setId(copy.origin().getId())
-                        .setAgeMillis(age)
-                        .build()))
-                .isPresent());
+        return feeds.keySet().stream()
+                .allMatch(feed -> copy.ageMillis(feed)
+                        .filter(age -> presence.isCoveredBy(CopyCoverage.newBuilder()
+                                .setId(copy.origin().getId())
+                                .setAgeMillis(age)
+                                .build()))
+                        .isPresent());
     }
 
     CopyBudget budget() {

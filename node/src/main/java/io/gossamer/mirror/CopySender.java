@@ -118,9 +118,10 @@ public final class CopySender {
     public boolean isObsolete(NodeId holder) {
         return !config.get().enabled()
                 || (!session.holder.equals(Optional.of(holder))
-                        && feeds.keySet().stream().allMatch(feed -> lag(feed)
-                                .filter(lag -> lag.compareTo(MirrorLimits.COVERING_LAG_MAX) < 0)
-                                .isPresent()));
+                        && feeds.keySet().stream()
+                                .allMatch(feed -> lag(feed)
+                                        .filter(lag -> lag.compareTo(MirrorLimits.COVERING_LAG_MAX) < 0)
+                                        .isPresent()));
     }
 
     /** For how long it has had this partner, or none. */

@@ -187,9 +187,12 @@ public final class MirrorModule implements NodeModule {
                 MirrorGrpc.getStoreCopyMethod(),
                 Permission.PEER,
                 (batch, caller) -> receiving.submit(() -> holder.receive(batch)));
-        rpcs.unary(MirrorGrpc.getCheckCopyMethod(), Permission.PEER, (check, caller) -> CopyCheckReply.newBuilder()
-                .setObsolete(sender.isObsolete(NodeId.parse(check.getHolder())))
-                .build());
+        rpcs.unary(
+                MirrorGrpc.getCheckCopyMethod(),
+                Permission.PEER,
+                (check, caller) -> CopyCheckReply.newBuilder()
+                        .setObsolete(sender.isObsolete(NodeId.parse(check.getHolder())))
+                        .build());
         reads.register(rpcs);
         CopyStatus status = new CopyStatus(feeds.keySet(), sender, holder, this::config);
         registry.addStatusFields(reply -> reply.setCopies(status.line()));
@@ -208,12 +211,16 @@ public final class MirrorModule implements NodeModule {
         Gauge.builder("gossamer.mirror.disk.bytes", holder.budget()::bytes)
                 .description("Size of the copies held for other nodes")
                 .register(meters);
-        feeds.keySet().forEach(feed -> Gauge.builder(
-                        "gossamer.mirror.lag.seconds",
-                        () -> sender.lag(feed).orElse(sender.sessionAge()).toMillis() / 1e3)
-                .description("Time for which the partner's copy has not been up to date")
-                .tag("feed", feed)
-                .register(meters));
+        feeds.keySet()
+                .forEach(feed -> Gauge.builder(
+                                "gossamer.mirror.lag.seconds",
+                                () -> sender.lag(feed)
+                                                .orElse(sender.sessionAge())
+                                                .toMillis()
+                                        / 1e3)
+                        .description("Time for which the partner's copy has not been up to date")
+                        .tag("feed", feed)
+                        .register(meters));
     }
 
     @Override

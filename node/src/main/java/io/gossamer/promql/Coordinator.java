@@ -104,8 +104,8 @@ final class Coordinator implements SeriesSource {
                 .collect(toRequests(
                         shard -> request.toBuilder().setOnlyOrigins(true).build()))));
         Map<Shard, List<Long>> origins = shared(holders, PromQlShardReply::getOriginsList);
-        Map<Shard, PromQlShardReply> listed =
-                ask(origins.keySet().stream().collect(toRequests(shard -> request.toBuilder()
+        Map<Shard, PromQlShardReply> listed = ask(origins.keySet().stream()
+                .collect(toRequests(shard -> request.toBuilder()
                         .addAllListOrigins(origins.getOrDefault(shard, List.of()))
                         .build())));
         Map<String, List<Long>> series = new HashMap<>();

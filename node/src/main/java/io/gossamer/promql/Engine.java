@@ -41,16 +41,15 @@ public final class Engine {
                     "invalid expression type \"" + root.type().description()
                             + "\" for range query, must be scalar or instant vector");
         }
-        List<QueryResult.Series> series =
-                switch (root.type()) {
-                    case STRING -> List.of();
-                    case SCALAR -> List.of(toResult(new StepSeries(evaluator.scalar(root, steps)), steps));
-                    case VECTOR -> vector(evaluator, root, steps);
-                    case MATRIX ->
-                        root instanceof Expr.Subquery subquery
-                                ? vector(evaluator, subquery.inner(), Evaluator.innerSteps(subquery, steps))
-                                : rawSamples(evaluator, (Expr.Selector) root, steps.start());
-                };
+        List<QueryResult.Series> series = switch (root.type()) {
+            case STRING -> List.of();
+            case SCALAR -> List.of(toResult(new StepSeries(evaluator.scalar(root, steps)), steps));
+            case VECTOR -> vector(evaluator, root, steps);
+            case MATRIX ->
+                root instanceof Expr.Subquery subquery
+                        ? vector(evaluator, subquery.inner(), Evaluator.innerSteps(subquery, steps))
+                        : rawSamples(evaluator, (Expr.Selector) root, steps.start());
+        };
         return new QueryResult(
                 steps.isInstant() ? root.type() : ValueType.MATRIX,
                 series,

@@ -45,8 +45,9 @@ final class RangeFunctions {
                     return Statistics.quantile(quantile, values(window));
                 });
             case "deriv" ->
-                ofFloats(2, window -> fit(window, window.samples.time(window.from))
-                        .slope());
+                ofFloats(
+                        2,
+                        window -> fit(window, window.samples.time(window.from)).slope());
             case "predict_linear" ->
                 ofFloats(2, window -> {
                     Line line = fit(window, steps.time(window.step));

@@ -97,9 +97,11 @@ final class Ranking implements Reducer {
             Map<StepSeries.Identity, StepSeries> chosen = new LinkedHashMap<>();
             for (int step = 0; step < limits.length; step++) {
                 for (Entry entry : heaps.get(step).stream().sorted(order).toList()) {
-                    chosen.computeIfAbsent(entry.identity(), identity -> evaluation
-                                    .newSeries(limits.length)
-                                    .begin(identity.labels(), identity.dropName()))
+                    chosen.computeIfAbsent(
+                                    entry.identity(),
+                                    identity -> evaluation
+                                            .newSeries(limits.length)
+                                            .begin(identity.labels(), identity.dropName()))
                             .set(step, entry.value(), entry.histogram());
                 }
             }

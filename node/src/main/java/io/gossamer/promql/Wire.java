@@ -95,13 +95,12 @@ public final class Wire {
     }
 
     public static Histogram histogram(PromQlHistogram in) {
-        Histogram.Hint hint =
-                switch (in.getHint()) {
-                    case HINT_RESET -> Histogram.Hint.RESET;
-                    case HINT_NOT_RESET -> Histogram.Hint.NOT_RESET;
-                    case HINT_GAUGE -> Histogram.Hint.GAUGE;
-                    default -> Histogram.Hint.UNKNOWN;
-                };
+        Histogram.Hint hint = switch (in.getHint()) {
+            case HINT_RESET -> Histogram.Hint.RESET;
+            case HINT_NOT_RESET -> Histogram.Hint.NOT_RESET;
+            case HINT_GAUGE -> Histogram.Hint.GAUGE;
+            default -> Histogram.Hint.UNKNOWN;
+        };
         return new Histogram(
                 in.getSchema(),
                 in.getCount(),

@@ -32,9 +32,11 @@ final class Absence {
 
     Absence(Collection<List<NodeRequests>> services, ServiceAlertConfig config) {
         intervalMillis = config.interval().toMillis();
-        services.stream().flatMap(List::stream).forEach(node -> node.requests()
-                .getProducesMap()
-                .forEach((queue, millis) -> producedMillis.merge(queue, millis + node.ageMillis(), Math::min)));
+        services.stream()
+                .flatMap(List::stream)
+                .forEach(node -> node.requests()
+                        .getProducesMap()
+                        .forEach((queue, millis) -> producedMillis.merge(queue, millis + node.ageMillis(), Math::min)));
     }
 
     Assessment assess(ServiceId id, List<NodeRequests> nodes, Supplier<String> subject, long unixMillis) {

@@ -167,11 +167,15 @@ final class CallCounter {
         habit.queueWrites().ifPresent(calls::setQueueWrites);
         habit.messages().ifPresent(calls::setMessages);
         boolean described = nowMillis - pair.failedMillis < DESCRIBED_MILLIS || pair.counter.isNoteworthy(nowMillis);
-        pair.failed.filter(any -> described).map(JudgedCalls::failures).ifPresent(failures -> failures.commonest()
-                .ifPresent(commonest -> calls.setFailure(FailureText.of(commonest, key.caller(), habit.protocol()))
-                        .setErrorReplies(FailureText.isReply(commonest))
-                        .setLostOperation(failures.operation())
-                        .setLostOperationShare((float) failures.operationLostShare())));
+        pair.failed
+                .filter(any -> described)
+                .map(JudgedCalls::failures)
+                .ifPresent(failures -> failures.commonest()
+                        .ifPresent(
+                                commonest -> calls.setFailure(FailureText.of(commonest, key.caller(), habit.protocol()))
+                                        .setErrorReplies(FailureText.isReply(commonest))
+                                        .setLostOperation(failures.operation())
+                                        .setLostOperationShare((float) failures.operationLostShare())));
         pair.stalled
                 .filter(any ->
                         nowMillis - pair.stalledMillis < DESCRIBED_MILLIS || pair.counter.isNoteworthy(nowMillis))

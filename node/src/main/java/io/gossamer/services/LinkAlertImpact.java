@@ -28,12 +28,13 @@ final class LinkAlertImpact implements UnaryOperator<Detection> {
 
     void update(Map<NodeId, ServiceHealthReport> reports, MemberDirectory members) {
         Map<String, List<Reported>> next = new HashMap<>();
-        reports.forEach((node, report) -> report.getImpactsList().forEach(impact -> members.find(impact.getPeer())
-                .map(peer -> NodeId.parse(peer.getId()))
-                .filter(peer -> !peer.equals(node))
-                .ifPresent(peer -> next.computeIfAbsent(
-                                Pair.of(new LinkId(node, peer)).key(), absent -> new ArrayList<>())
-                        .add(new Reported(node, impact)))));
+        reports.forEach((node, report) -> report.getImpactsList()
+                .forEach(impact -> members.find(impact.getPeer())
+                        .map(peer -> NodeId.parse(peer.getId()))
+                        .filter(peer -> !peer.equals(node))
+                        .ifPresent(peer -> next.computeIfAbsent(
+                                        Pair.of(new LinkId(node, peer)).key(), absent -> new ArrayList<>())
+                                .add(new Reported(node, impact)))));
         byPair = next;
     }
 

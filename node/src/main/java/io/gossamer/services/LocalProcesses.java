@@ -49,8 +49,8 @@ final class LocalProcesses implements Processes {
         }
         return () -> {
             OptionalLong queue = listens ? acceptQueue(port) : OptionalLong.empty();
-            Optional<Stat> now = first.flatMap(
-                    before -> stat(pid).filter(stat -> stat.start().equals(before.start()) && stat.state() != 'Z'));
+            Optional<Stat> now = first.flatMap(before ->
+                    stat(pid).filter(stat -> stat.start().equals(before.start()) && stat.state() != 'Z'));
             if (first.isPresent() ? now.isEmpty() : queue.isEmpty()) {
                 return Silence.Process.PROCESS_EXITED;
             }

@@ -274,13 +274,14 @@ public final class ServiceAlertsModule implements NodeModule {
                 recipients.forEach(node -> send(node, report));
             }
         }
-        counts.adopted().forEach(service -> context.events()
-                .add(
-                        "service.baseline",
-                        service.name(),
-                        "After a day without recovery, the present level of " + service.name()
-                                + " was adopted as usual",
-                        service.labels()));
+        counts.adopted()
+                .forEach(service -> context.events()
+                        .add(
+                                "service.baseline",
+                                service.name(),
+                                "After a day without recovery, the present level of " + service.name()
+                                        + " was adopted as usual",
+                                service.labels()));
         store.ifPresent(open -> save(open, counts.baselines()));
     }
 

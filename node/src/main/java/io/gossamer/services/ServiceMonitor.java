@@ -143,13 +143,15 @@ public final class ServiceMonitor {
         hosted.values().removeIf(each -> now - each.atNanos() > REMEMBERED_NANOS);
         Map<ServiceId, List<NodeRequests>> byService = new TreeMap<>();
         new TreeMap<>(received)
-                .forEach((node, each) -> each.report().getRequestsList().forEach(requests -> byService
-                        .computeIfAbsent(ServiceIds.of(requests), first -> new ArrayList<>())
-                        .add(new NodeRequests(
-                                node,
-                                requests,
-                                (now - each.atNanos()) / 1_000_000,
-                                each.report().getStepMillis()))));
+                .forEach((node, each) -> each.report()
+                        .getRequestsList()
+                        .forEach(requests -> byService
+                                .computeIfAbsent(ServiceIds.of(requests), first -> new ArrayList<>())
+                                .add(new NodeRequests(
+                                        node,
+                                        requests,
+                                        (now - each.atNanos()) / 1_000_000,
+                                        each.report().getStepMillis()))));
 
         long unixMillis = clock.wallMillis();
         Absence absence = new Absence(byService.values(), settings);

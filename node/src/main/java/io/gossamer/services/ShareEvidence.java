@@ -180,12 +180,11 @@ final class ShareEvidence {
     /** Smaller trouble is less urgent and more often passes by itself, so each halving of the share adds two periods. */
     private int periodsNeeded(BadShare series) {
         int periods = series.scale.periodsMin + (int) (-2 * Math.log(series.runShare()) / Math.log(2));
-        int stepsMin =
-                switch (defect) {
-                    case FAILED -> 0;
-                    case SLOW -> SLOWNESS_STEPS;
-                    case STALLED -> series.runShare() < 0.5 || series.isGrowing() ? BUILD_UP_STEPS : 0;
-                };
+        int stepsMin = switch (defect) {
+            case FAILED -> 0;
+            case SLOW -> SLOWNESS_STEPS;
+            case STALLED -> series.runShare() < 0.5 || series.isGrowing() ? BUILD_UP_STEPS : 0;
+        };
         return Math.max(periods, stepsMin / series.scale.steps);
     }
 

@@ -403,11 +403,13 @@ final class TrafficVolume {
     }
 
     Optional<Shortfall> shortfall(long nowMillis) {
-        return Optional.ofNullable(drop).map(current -> Shortfall.newBuilder()
-                .setExpectedPerSecond((float) (1e3 * current.expectedRate))
-                .setRequestsPerSecond((float) (1e3 * current.requests / Math.max(1, nowMillis - current.startMillis)))
-                .setLastedMillis((int) Math.min(Integer.MAX_VALUE, nowMillis - current.startMillis))
-                .setRipe(isRipe(current, nowMillis))
-                .build());
+        return Optional.ofNullable(drop)
+                .map(current -> Shortfall.newBuilder()
+                        .setExpectedPerSecond((float) (1e3 * current.expectedRate))
+                        .setRequestsPerSecond(
+                                (float) (1e3 * current.requests / Math.max(1, nowMillis - current.startMillis)))
+                        .setLastedMillis((int) Math.min(Integer.MAX_VALUE, nowMillis - current.startMillis))
+                        .setRipe(isRipe(current, nowMillis))
+                        .build());
     }
 }

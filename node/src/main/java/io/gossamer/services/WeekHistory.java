@@ -115,8 +115,8 @@ final class WeekHistory {
 
     /** Covers values from a thousandth to almost four million. */
     static int encode(double value) {
-        return (int)
-                Math.max(1, Math.min(CODE_MAX, Math.round(CODES_PER_DOUBLING * Math.log(1e3 * value) / Math.log(2))));
+        return (int) Math.max(
+                1, Math.min(CODE_MAX, Math.round(CODES_PER_DOUBLING * Math.log(1e3 * value) / Math.log(2))));
     }
 
     static double decode(int code) {

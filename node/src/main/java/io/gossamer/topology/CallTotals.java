@@ -114,10 +114,12 @@ public final class CallTotals {
     public void addFailures(CallFailures.Kind kind, String code, String text, String operation, int count) {
         Reason own = new Reason(kind, code, operation);
         Reason reason = failures.size() < REASONS_MAX || failures.containsKey(own) ? own : new Reason(kind, "", "");
-        CallFailures.Builder known = failures.computeIfAbsent(reason, first -> CallFailures.newBuilder()
-                .setKind(kind)
-                .setCode(first.code())
-                .setOperation(first.operation()));
+        CallFailures.Builder known = failures.computeIfAbsent(
+                reason,
+                first -> CallFailures.newBuilder()
+                        .setKind(kind)
+                        .setCode(first.code())
+                        .setOperation(first.operation()));
         known.setCount(known.getCount() + count);
         if (reason.equals(own) && !text.isEmpty()) {
             known.setText(text);

@@ -28,9 +28,10 @@ public final class HostDirectory {
         String key = address.toLowerCase(Locale.ROOT);
         byAddress.computeIfAbsent(key, first -> new HashSet<>(2)).add(node);
         if (address.equals(node)) {
-            shortNames(key).forEach(name -> byShortName
-                    .computeIfAbsent(name, first -> new HashSet<>(2))
-                    .add(node));
+            shortNames(key)
+                    .forEach(name -> byShortName
+                            .computeIfAbsent(name, first -> new HashSet<>(2))
+                            .add(node));
         }
     }
 

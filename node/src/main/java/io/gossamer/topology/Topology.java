@@ -55,8 +55,9 @@ public final class Topology {
                 .forEach(each -> traced.add(each.entity()));
         traced.forEach(this::joinNamesakes);
         for (Observation observation : facts.observations) {
-            subjectsOf(observation).forEach(entity -> observed.computeIfAbsent(entity, first -> new ArrayList<>())
-                    .add(observation));
+            subjectsOf(observation)
+                    .forEach(entity -> observed.computeIfAbsent(entity, first -> new ArrayList<>())
+                            .add(observation));
         }
     }
 
@@ -201,30 +202,29 @@ public final class Topology {
 
     /** The instances that an entity stands for, or else the entity itself. */
     public List<Entity> resolve(Entity entity) {
-        List<Entity> found =
-                switch (entity.kind()) {
-                    case SERVICE -> instancesOf(entity);
-                    case DEPENDENCY ->
-                        ends(entity, Edge.Kind.RESOLVES_TO).stream()
-                                .flatMap(other -> resolve(other).stream())
+        List<Entity> found = switch (entity.kind()) {
+            case SERVICE -> instancesOf(entity);
+            case DEPENDENCY ->
+                ends(entity, Edge.Kind.RESOLVES_TO).stream()
+                        .flatMap(other -> resolve(other).stream())
+                        .toList();
+            case ENDPOINT ->
+                listener(entity)
+                        .or(() -> answerer(entity))
+                        .or(() -> namesake(entity))
+                        .or(() -> onlyWebServer(entity))
+                        .map(List::of)
+                        .or(() -> Optional.of(aliased(entity)).filter(servers -> !servers.isEmpty()))
+                        .orElseGet(() -> List.of(canonical(entity)));
+            case PRODUCT -> ofProduct(entity, instancesOn(entity.node()));
+            case INSTANCE ->
+                instances.contains(entity)
+                        ? List.of()
+                        : instancesOn(entity.node()).stream()
+                                .filter(instance -> isNamed(instance, entity))
                                 .toList();
-                    case ENDPOINT ->
-                        listener(entity)
-                                .or(() -> answerer(entity))
-                                .or(() -> namesake(entity))
-                                .or(() -> onlyWebServer(entity))
-                                .map(List::of)
-                                .or(() -> Optional.of(aliased(entity)).filter(servers -> !servers.isEmpty()))
-                                .orElseGet(() -> List.of(canonical(entity)));
-                    case PRODUCT -> ofProduct(entity, instancesOn(entity.node()));
-                    case INSTANCE ->
-                        instances.contains(entity)
-                                ? List.of()
-                                : instancesOn(entity.node()).stream()
-                                        .filter(instance -> isNamed(instance, entity))
-                                        .toList();
-                    case HOST, LINK, TARGET -> List.of();
-                };
+            case HOST, LINK, TARGET -> List.of();
+        };
         return found.isEmpty() ? List.of(entity) : found;
     }
 

@@ -110,8 +110,9 @@ final class SeriesArithmetic {
         for (TraceQlSeries series : input.series()) {
             TraceQlSeries.Builder kept = series.toBuilder().clearPoints();
             all.add(kept);
-            series.getPointsList().forEach(point -> steps.computeIfAbsent(point.getTime(), first -> new ArrayList<>())
-                    .add(new Sample(kept, point)));
+            series.getPointsList()
+                    .forEach(point -> steps.computeIfAbsent(point.getTime(), first -> new ArrayList<>())
+                            .add(new Sample(kept, point)));
         }
         for (List<Sample> samples : steps.values()) {
             Metric.Cut.apply(cuts, samples, sample -> sample.point().getValue());

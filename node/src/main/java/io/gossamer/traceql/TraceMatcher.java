@@ -179,9 +179,10 @@ public final class TraceMatcher {
         }
         if (stage instanceof Stage.GroupBy group) {
             Map<@Nullable Object, BitSet> groups = new LinkedHashMap<>();
-            set.spans.stream().forEach(span -> keys(group.key(), trace.spans.get(span))
-                    .forEach(key -> groups.computeIfAbsent(key.get(0), first -> new BitSet())
-                            .set(span)));
+            set.spans.stream()
+                    .forEach(span -> keys(group.key(), trace.spans.get(span))
+                            .forEach(key -> groups.computeIfAbsent(key.get(0), first -> new BitSet())
+                                    .set(span)));
             List<SpanSet> sets = new ArrayList<>();
             groups.forEach((key, spans) -> sets.add(set.with(
                     spans,

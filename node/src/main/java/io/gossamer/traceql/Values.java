@@ -117,15 +117,14 @@ final class Values {
         if (!(left instanceof Number a) || !(right instanceof Number b)) {
             return null;
         }
-        double result =
-                switch (operator) {
-                    case PLUS -> a.doubleValue() + b.doubleValue();
-                    case MINUS -> a.doubleValue() - b.doubleValue();
-                    case TIMES -> a.doubleValue() * b.doubleValue();
-                    case DIVIDE, WHOLE_DIVIDE -> a.doubleValue() / b.doubleValue();
-                    case REMAINDER -> a.doubleValue() % b.doubleValue();
-                    default -> Math.pow(a.doubleValue(), b.doubleValue());
-                };
+        double result = switch (operator) {
+            case PLUS -> a.doubleValue() + b.doubleValue();
+            case MINUS -> a.doubleValue() - b.doubleValue();
+            case TIMES -> a.doubleValue() * b.doubleValue();
+            case DIVIDE, WHOLE_DIVIDE -> a.doubleValue() / b.doubleValue();
+            case REMAINDER -> a.doubleValue() % b.doubleValue();
+            default -> Math.pow(a.doubleValue(), b.doubleValue());
+        };
         if (!Double.isFinite(result)) {
             return null;
         }

@@ -93,9 +93,12 @@ class NoMissedPagePropertyTest {
             }
             for (int second = 0; second < 3; second++) {
                 world.runUntil(world.second() + 1);
-                world.state.view().open().forEach((id, alert) -> assertThat(alert.getInhibitedBy())
-                        .as("seed %d: the inhibitor of %s is stable", seed, alert.getKey())
-                        .isEqualTo(open.get(id).getInhibitedBy()));
+                world.state
+                        .view()
+                        .open()
+                        .forEach((id, alert) -> assertThat(alert.getInhibitedBy())
+                                .as("seed %d: the inhibitor of %s is stable", seed, alert.getKey())
+                                .isEqualTo(open.get(id).getInhibitedBy()));
             }
         }
     }

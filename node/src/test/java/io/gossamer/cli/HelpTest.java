@@ -46,18 +46,19 @@ class HelpTest {
     void aCommandUnderANounHasTheOptionsOfItsTopLevelSpelling() {
         CommandLine root = Main.whole(new Terminal(System.out, System.err, Map.of(), false, Instant::now));
         for (CommandNoun noun : CommandNoun.values()) {
-            noun.commands().forEach((name, topLevelName) -> assertThat(root.getSubcommands()
-                            .get(noun.word())
-                            .getSubcommands()
-                            .get(name)
-                            .getCommandSpec()
-                            .optionsMap()
-                            .keySet())
-                    .isEqualTo(root.getSubcommands()
-                            .get(topLevelName)
-                            .getCommandSpec()
-                            .optionsMap()
-                            .keySet()));
+            noun.commands()
+                    .forEach((name, topLevelName) -> assertThat(root.getSubcommands()
+                                    .get(noun.word())
+                                    .getSubcommands()
+                                    .get(name)
+                                    .getCommandSpec()
+                                    .optionsMap()
+                                    .keySet())
+                            .isEqualTo(root.getSubcommands()
+                                    .get(topLevelName)
+                                    .getCommandSpec()
+                                    .optionsMap()
+                                    .keySet()));
         }
         assertThat(new RecordingTerminal().run("nodes", "drian").err()).contains("unknown command 'drian'", "drain");
         assertThat(new RecordingTerminal()

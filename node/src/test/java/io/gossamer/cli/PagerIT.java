@@ -72,15 +72,22 @@ class PagerIT {
                 assertThat(run(leader, "alerts", "retire", "nobody")).contains("watches such a service: nobody");
                 assertThat(run(leader, "alerts", "retire", "removed")).isEqualTo("Retired removed.\n");
                 sendUntil(host, true, () -> run(leader, "alerts", "--all").contains("the service was retired"));
-                sendUntil(host, true, () -> run(host, "alerts", "review")
-                        .matches("(?s).*removed \\(b\\) +service_absent +1 +1 +1 .*"));
+                sendUntil(
+                        host,
+                        true,
+                        () -> run(host, "alerts", "review")
+                                .matches("(?s).*removed \\(b\\) +service_absent +1 +1 +1 .*"));
                 assertThat(run(host, "alerts", "review"))
                         .containsPattern("quiet \\(a\\) +service_errors +1 +1 +0 .*services.quiet.error_ratio")
                         .doesNotContain("timers");
-                sendUntil(host, true, () -> http.send(
-                                to(host, "/api/v1/report?since=1h").build(), HttpResponse.BodyHandlers.ofString())
-                        .body()
-                        .contains("tracing.alerts.services.quiet.error_ratio"));
+                sendUntil(
+                        host,
+                        true,
+                        () -> http.send(
+                                        to(host, "/api/v1/report?since=1h").build(),
+                                        HttpResponse.BodyHandlers.ofString())
+                                .body()
+                                .contains("tracing.alerts.services.quiet.error_ratio"));
             }
         } finally {
             webhook.stop(0);

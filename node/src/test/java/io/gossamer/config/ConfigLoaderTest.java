@@ -202,9 +202,11 @@ class ConfigLoaderTest {
     void aHeaderThatHttpRefusesIsAnErrorOfTheConfiguration(String headerAndWords) throws Exception {
         String[] parts = headerAndWords.split("\\|", -1);
         Path file = write("alerting:\n  webhooks:\n    - url: http://a/b\n      headers:\n        " + parts[0] + "\n");
-        assertThat(problems(file)).singleElement().satisfies(problem -> assertThat(problem)
-                .startsWith(file + ":5: alerting.webhooks.headers")
-                .contains(parts[1]));
+        assertThat(problems(file))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem)
+                        .startsWith(file + ":5: alerting.webhooks.headers")
+                        .contains(parts[1]));
     }
 
     @Test
@@ -276,9 +278,11 @@ class ConfigLoaderTest {
             })
     void aHeaderThatIsWrittenWronglyIsNotRepeated(String headers) throws Exception {
         Path file = write("alerting:\n  webhooks:\n    - url: http://a/b\n      " + headers + "\n");
-        assertThat(problems(file)).singleElement().satisfies(problem -> assertThat(problem)
-                .startsWith(file + ":4: alerting.webhooks.headers")
-                .doesNotContain("TOPSECRET"));
+        assertThat(problems(file))
+                .singleElement()
+                .satisfies(problem -> assertThat(problem)
+                        .startsWith(file + ":4: alerting.webhooks.headers")
+                        .doesNotContain("TOPSECRET"));
     }
 
     @Test

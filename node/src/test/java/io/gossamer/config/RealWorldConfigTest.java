@@ -41,7 +41,8 @@ class RealWorldConfigTest {
 
     @Test
     void aLegacyCodePageIsReportedWithItsLine() {
-        assertThatThrownBy(() -> load(SAMPLE.getBytes(Charset.forName("windows-1252")))).hasMessageContaining("line 4 is not UTF-8");
+        assertThatThrownBy(() -> load(SAMPLE.getBytes(Charset.forName("windows-1252"))))
+                .hasMessageContaining("line 4 is not UTF-8");
     }
 
     @Test

@@ -225,8 +225,9 @@ class ApiConventionsTest {
                 () -> read(logs, "start", "300"),
                 () -> read(host, "since", "300"))) {
             assertThatThrownBy(other::run)
-                    .isInstanceOfSatisfying(CallFailure.class, failure -> assertThat(failure.hint())
-                            .contains("300s", "@300"));
+                    .isInstanceOfSatisfying(
+                            CallFailure.class,
+                            failure -> assertThat(failure.hint()).contains("300s", "@300"));
         }
     }
 

@@ -65,9 +65,11 @@ class OnePageIT {
                                     .count()
                             == 7));
             sendUntil(() -> !sent.isEmpty());
-            assertThat(sent).singleElement().satisfies(page -> assertThat(page.getSummary())
-                    .startsWith("mysql db1: UPDATE payments fails with \"Lock wait timeout exceeded\"")
-                    .contains("affects checkout, frontend and payments"));
+            assertThat(sent)
+                    .singleElement()
+                    .satisfies(page -> assertThat(page.getSummary())
+                            .startsWith("mysql db1: UPDATE payments fails with \"Lock wait timeout exceeded\"")
+                            .contains("affects checkout, frontend and payments"));
             String id = sent.get(0).getAlertId();
             assertThat(get("explain-paging?service=checkout").body())
                     .contains("requests failed in the last", "It is covered by " + id);

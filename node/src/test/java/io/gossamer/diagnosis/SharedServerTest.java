@@ -47,8 +47,9 @@ class SharedServerTest {
     }
 
     private static Stream<String> causesOf(String site, Explanation found) {
-        return found.causes().stream().filter(cause -> cause.share(site) > 0).map(cause -> cause.suspect()
-                .getDescription());
+        return found.causes().stream()
+                .filter(cause -> cause.share(site) > 0)
+                .map(cause -> cause.suspect().getDescription());
     }
 
     @Test

@@ -38,8 +38,9 @@ class EngineTest {
     private static void assertFails(
             String query, Steps steps, QueryLimits limits, QueryException.Kind kind, String message) {
         assertThatThrownBy(() -> Engine.query(query, steps, limits, counters(1000)))
-                .isInstanceOfSatisfying(QueryException.class, failure -> assertThat(failure.kind())
-                        .isEqualTo(kind))
+                .isInstanceOfSatisfying(
+                        QueryException.class,
+                        failure -> assertThat(failure.kind()).isEqualTo(kind))
                 .hasMessageContaining(message);
     }
 
@@ -148,8 +149,9 @@ class EngineTest {
         thread.start();
         thread.join();
 
-        assertThat(results).singleElement().satisfies(result -> assertThat(result.series())
-                .hasSize(1));
+        assertThat(results)
+                .singleElement()
+                .satisfies(result -> assertThat(result.series()).hasSize(1));
     }
 
     @Test

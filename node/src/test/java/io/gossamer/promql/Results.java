@@ -17,8 +17,9 @@ final class Results {
 
     static Map<Labels, Samples> byLabels(QueryResult result) {
         Map<Labels, Samples> all = new LinkedHashMap<>();
-        result.series().forEach(series -> assertThat(all.put(series.labels(), series.samples()))
-                .isNull());
+        result.series()
+                .forEach(series ->
+                        assertThat(all.put(series.labels(), series.samples())).isNull());
         return all;
     }
 

@@ -244,8 +244,9 @@ final class Script {
             }
             if (expectations.containsKey(kind)) {
                 List<Predicate<String>> tests = expectations.get(kind);
-                assertThat(tests).as("%s among %s", kind, messages).allMatch(test -> messages.stream()
-                        .anyMatch(test));
+                assertThat(tests)
+                        .as("%s among %s", kind, messages)
+                        .allMatch(test -> messages.stream().anyMatch(test));
                 assertThat(messages).allMatch(message -> tests.stream().anyMatch(test -> test.test(message)));
             }
         }

@@ -41,8 +41,11 @@ class BacklogsTest {
     void soDoesANewProducerThatFloodsTheQueueAfterARestart() throws ConfigException {
         CalledSystem system = after(queue(20, 20))
                 .restart(10)
-                .run(130, queue(20, 30).andThen(flooded -> flooded.pair("importer", "broker")
-                        .publishes(200)));
+                .run(
+                        130,
+                        queue(20, 30)
+                                .andThen(flooded ->
+                                        flooded.pair("importer", "broker").publishes(200)));
 
         assertThat(system.summaries()).singleElement().asString().startsWith("worker falls behind");
     }

@@ -66,10 +66,12 @@ class CallSymptomsTest {
                     .singleElement()
                     .asString()
                     .matches(summary);
-            assertThat(system.ripe()).as("seed %d", seed).singleElement().satisfies(symptom -> assertThat(
-                            Impact.loss(symptom) >= 0.5)
-                    .as("whether %s is critical", symptom)
-                    .isEqualTo(critical));
+            assertThat(system.ripe())
+                    .as("seed %d", seed)
+                    .singleElement()
+                    .satisfies(symptom -> assertThat(Impact.loss(symptom) >= 0.5)
+                            .as("whether %s is critical", symptom)
+                            .isEqualTo(critical));
             assertThat(system.run(120, healthy).monitor.symptoms()).isEmpty();
             assertThat(system.raised.values())
                     .as("what lets the alert resolve")
@@ -139,10 +141,12 @@ class CallSymptomsTest {
     void aSlowJobIsNotComparedWithTheQuickJobsOfItsUser() throws Exception {
         for (int seed = 0; seed < SEEDS; seed++) {
             CalledSystem system = afterQuickJobs(seed);
-            system.run(200, QUERIES.andThen(each -> each.pair(SHARED_USER, "db")
-                    .calls(0.5, 5_000)
-                    .open(1, 0)
-                    .waits(1, 2)));
+            system.run(
+                    200,
+                    QUERIES.andThen(each -> each.pair(SHARED_USER, "db")
+                            .calls(0.5, 5_000)
+                            .open(1, 0)
+                            .waits(1, 2)));
             assertThat(system.run(90, QUERIES).summaries()).as("seed %d", seed).isEmpty();
         }
     }
@@ -158,8 +162,10 @@ class CallSymptomsTest {
     @Test
     void moreLongPollsAreNoSlownessUnlessTheyDisplaceQuickCalls() throws Exception {
         Consumer<CalledSystem> polls = system -> system.pair(OUTSIDE, "nginx").calls(0.4, 25_000);
-        isQuiet(VISITORS.andThen(polls), 240, VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx")
-                .calls(8, 25_000)));
+        isQuiet(
+                VISITORS.andThen(polls),
+                240,
+                VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx").calls(8, 25_000)));
         raises(
                 VISITORS.andThen(polls),
                 polls.andThen(
@@ -213,8 +219,11 @@ class CallSymptomsTest {
         for (int seed = 0; seed < SEEDS; seed++) {
             CalledSystem system = after(seed, healthy)
                     .run(54, QUERIES.andThen(piles))
-                    .run(52, QUERIES.andThen(piles).andThen(each -> each.pair("scraper", "db")
-                            .fails(ERROR, "53300", "too many clients", "", 0.5)));
+                    .run(
+                            52,
+                            QUERIES.andThen(piles)
+                                    .andThen(each -> each.pair("scraper", "db")
+                                            .fails(ERROR, "53300", "too many clients", "", 0.5)));
             assertThat(system.ripe()).as("seed %d", seed).isNotEmpty();
 
             assertThat(system.run(90, healthy).monitor.symptoms())
@@ -252,8 +261,9 @@ class CallSymptomsTest {
         Consumer<CalledSystem> home =
                 system -> system.pair(OUTSIDE, "shop").protocol("http").calls("GET /", 20, 20);
         for (int seed = 0; seed < SEEDS; seed++) {
-            CalledSystem system = after(seed, home.andThen(each -> each.pair(OUTSIDE, "shop")
-                            .calls("GET /pay", 5, 20)))
+            CalledSystem system = after(
+                            seed,
+                            home.andThen(each -> each.pair(OUTSIDE, "shop").calls("GET /pay", 5, 20)))
                     .run(18, home.andThen(each -> each.pair(OUTSIDE, "shop").fails(ERROR, "503", "", "GET /pay", 5)));
             assertThat(system.monitor.symptoms())
                     .as("seed %d", seed)
@@ -294,10 +304,13 @@ class CallSymptomsTest {
 
     @Test
     void aJobThatTakesAllConnectionsIsNotTheVictimOfItsOwnRetries() throws Exception {
-        isQuiet(QUERIES, 300, QUERIES.andThen(system -> system.pair("export", "db")
-                .calls(system.seconds <= 2 ? 20 : 0, 1)
-                .open(40, 0)
-                .fails(ERROR, "53300", "too many clients", "", 5)));
+        isQuiet(
+                QUERIES,
+                300,
+                QUERIES.andThen(system -> system.pair("export", "db")
+                        .calls(system.seconds <= 2 ? 20 : 0, 1)
+                        .open(40, 0)
+                        .fails(ERROR, "53300", "too many clients", "", 5)));
     }
 
     @Test
@@ -390,8 +403,10 @@ class CallSymptomsTest {
                 70,
                 false,
                 "\\d+% of calls from worker to db fail: it does not answer worker in time");
-        isQuiet(QUERIES, 180, QUERIES.andThen(system -> system.pair("worker", "db")
-                .timesOut(2, 2)));
+        isQuiet(
+                QUERIES,
+                180,
+                QUERIES.andThen(system -> system.pair("worker", "db").timesOut(2, 2)));
     }
 
     @Test
@@ -553,12 +568,17 @@ class CallSymptomsTest {
         Consumer<CalledSystem> both =
                 others.andThen(system -> system.pair("worker", "resolver").calls("files.test", 6, 1));
         for (int seed = 0; seed < SEEDS; seed++) {
-            CalledSystem system = after(seed, both).run(60, others.andThen(each -> each.pair("worker", "resolver")
-                    .calls("files.test", 1.5, 1)));
+            CalledSystem system = after(seed, both)
+                    .run(
+                            60,
+                            others.andThen(
+                                    each -> each.pair("worker", "resolver").calls("files.test", 1.5, 1)));
             assertThat(system.summaries()).isEmpty();
 
-            system.run(50, others.andThen(each -> each.pair("worker", "resolver")
-                    .fails(REJECTED, "NXDOMAIN", "", "files.test", 3)));
+            system.run(
+                    50,
+                    others.andThen(
+                            each -> each.pair("worker", "resolver").fails(REJECTED, "NXDOMAIN", "", "files.test", 3)));
             assertThat(system.summaries())
                     .as("seed %d", seed)
                     .singleElement()
@@ -825,9 +845,10 @@ class CallSymptomsTest {
             assertThat(system.run(30, PRODUCER).run(60, QUEUE).summaries())
                     .as("seed %d", seed)
                     .isEmpty();
-            assertThat(system.run(100, PRODUCER).ripe()).singleElement().satisfies(stop -> assertThat(
-                            stop.parts().get(0).statement())
-                    .matches(".*, after ([89]|1[01])\\.\\d"));
+            assertThat(system.run(100, PRODUCER).ripe())
+                    .singleElement()
+                    .satisfies(stop ->
+                            assertThat(stop.parts().get(0).statement()).matches(".*, after ([89]|1[01])\\.\\d"));
         }
     }
 
@@ -844,8 +865,10 @@ class CallSymptomsTest {
 
     @Test
     void lastingConnectionsThatARestartEndsAreNoSlowCalls() throws Exception {
-        isQuiet(VISITORS, 40, VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx")
-                .closes(15, 300_000, 50, true)));
+        isQuiet(
+                VISITORS,
+                40,
+                VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx").closes(15, 300_000, 50, true)));
     }
 
     @Test
@@ -880,8 +903,11 @@ class CallSymptomsTest {
                 QUERIES.andThen(system -> system.pair("worker", "db").protocol("postgresql"));
         Consumer<CalledSystem> before =
                 queries.andThen(system -> system.pair("worker", "rates").calls(3, 5));
-        isQuiet(before, 120, queries.andThen(system -> system.pair("worker", "db")
-                .fails(REJECTED, "23505", "duplicate key", "INSERT", 0.5)));
+        isQuiet(
+                before,
+                120,
+                queries.andThen(system ->
+                        system.pair("worker", "db").fails(REJECTED, "23505", "duplicate key", "INSERT", 0.5)));
     }
 
     @Test
@@ -912,10 +938,13 @@ class CallSymptomsTest {
 
     @Test
     void scannersTakeNoSuccessAway() throws Exception {
-        isQuiet(VISITORS, 300, VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx")
-                .fails(HANDSHAKE, 30)
-                .fails(DROPPED, 10)
-                .fails(ABANDONED, 5)));
+        isQuiet(
+                VISITORS,
+                300,
+                VISITORS.andThen(system -> system.pair(OUTSIDE, "nginx")
+                        .fails(HANDSHAKE, 30)
+                        .fails(DROPPED, 10)
+                        .fails(ABANDONED, 5)));
     }
 
     @Test
@@ -971,8 +1000,11 @@ class CallSymptomsTest {
             CalledSystem system = new CalledSystem(seed, Map.of())
                     .run(10, home.andThen(each -> each.pair(OUTSIDE, "shop").calls("GET /*", 3, 20)));
             for (int scan = 0; scan < 4; scan++) {
-                system.run(60, home).run(90, home.andThen(each -> each.pair(OUTSIDE, "shop")
-                        .fails(REJECTED, "404", "", "GET /*", 4)));
+                system.run(60, home)
+                        .run(
+                                90,
+                                home.andThen(
+                                        each -> each.pair(OUTSIDE, "shop").fails(REJECTED, "404", "", "GET /*", 4)));
             }
             assertThat(system.summaries()).as("seed %d", seed).isEmpty();
         }
@@ -989,18 +1021,24 @@ class CallSymptomsTest {
 
     @Test
     void socketsThatAlreadyWaitedAreNoHangWhenSomeUsersLeave() throws Exception {
-        isQuiet(VISITORS, 240, system -> system.pair(OUTSIDE, "nginx")
-                .protocol("tls")
-                .calls(system.seconds < 90 ? 15 : 8, 30)
-                .waits(25, system.seconds));
+        isQuiet(
+                VISITORS,
+                240,
+                system -> system.pair(OUTSIDE, "nginx")
+                        .protocol("tls")
+                        .calls(system.seconds < 90 ? 15 : 8, 30)
+                        .waits(25, system.seconds));
     }
 
     @Test
     void socketsThatOpenAfterSomeUsersHaveLeftAreNoHang() throws Exception {
-        isQuiet(VISITORS, 240, system -> system.pair(OUTSIDE, "nginx")
-                .protocol("tls")
-                .calls(8, 30)
-                .waits(Math.max(0, Math.min(25, (system.seconds - 120) / 3)), 20));
+        isQuiet(
+                VISITORS,
+                240,
+                system -> system.pair(OUTSIDE, "nginx")
+                        .protocol("tls")
+                        .calls(8, 30)
+                        .waits(Math.max(0, Math.min(25, (system.seconds - 120) / 3)), 20));
     }
 
     @Test
@@ -1045,19 +1083,25 @@ class CallSymptomsTest {
 
     @Test
     void aConsumerThatIsReplacedByAnotherIsQuiet() throws Exception {
-        isQuiet(QUEUE, 400, PRODUCER.andThen(system -> system.pair("worker2", "broker")
-                .calls(10, 90)
-                .open(1, 1)));
+        isQuiet(
+                QUEUE,
+                400,
+                PRODUCER.andThen(
+                        system -> system.pair("worker2", "broker").calls(10, 90).open(1, 1)));
     }
 
     @Test
     void longPollsAndOneLongQueryAreQuiet() throws Exception {
         Consumer<CalledSystem> polls =
                 system -> system.pair(OUTSIDE, "nginx").calls(0.4, 25_000).waits(10, 12);
-        isQuiet(VISITORS.andThen(polls), 300, polls.andThen(system -> system.pair(OUTSIDE, "nginx")
-                .calls(1, 30)));
-        isQuiet(QUERIES, 200, QUERIES.andThen(system -> system.pair("worker", "db")
-                .waits(1, system.seconds)));
+        isQuiet(
+                VISITORS.andThen(polls),
+                300,
+                polls.andThen(system -> system.pair(OUTSIDE, "nginx").calls(1, 30)));
+        isQuiet(
+                QUERIES,
+                200,
+                QUERIES.andThen(system -> system.pair("worker", "db").waits(1, system.seconds)));
     }
 
     @Test
@@ -1120,8 +1164,10 @@ class CallSymptomsTest {
 
     @Test
     void aProducerThatWasRetiredBeforeARestartDoesNotHideALaterStop() throws Exception {
-        CalledSystem before = after(1, QUEUE.andThen(system -> system.pair("reporter", "broker")
-                        .calls(5, 1)))
+        CalledSystem before = after(
+                        1,
+                        QUEUE.andThen(
+                                system -> system.pair("reporter", "broker").calls(5, 1)))
                 .run(200, QUEUE);
         CalledSystem system = new CalledSystem(2, Map.of());
         system.counter.restoreCalls(before.counter.callBaselines(), system.window());
@@ -1183,10 +1229,13 @@ class CallSymptomsTest {
             Symptom absence = system.ripe().get(0);
             system.firing = Set.of(absence.id());
 
-            system.restart(20).run(600, afterRestart.andThen(each -> assertThat(
-                            each.monitor.assessment(absence.rule(), absence.key()))
-                    .as("%s after %d s", absence.summary(), each.seconds)
-                    .isNotInstanceOf(Assessment.Healthy.class)));
+            system.restart(20)
+                    .run(
+                            600,
+                            afterRestart.andThen(
+                                    each -> assertThat(each.monitor.assessment(absence.rule(), absence.key()))
+                                            .as("%s after %d s", absence.summary(), each.seconds)
+                                            .isNotInstanceOf(Assessment.Healthy.class)));
             assertThat(system.ripe()).extracting(Symptom::id).containsExactly(absence.id());
             assertThat(system.run(60, healthy).monitor.assessment(absence.rule(), absence.key()))
                     .isInstanceOf(Assessment.Healthy.class);
@@ -1209,8 +1258,9 @@ class CallSymptomsTest {
                 each -> each.pair("worker", "db").open(4, 0).waits(4, (each.wallMillis() - beganMillis) / 1e3);
 
         assertThat(system.run(600, hangs).restart(20).run(40, hangs).ripe()).hasSize(1);
-        assertThat(system.run(7_200, hangs).ripe()).singleElement().satisfies(symptom -> assertThat(symptom.summary())
-                .contains("get no answer"));
+        assertThat(system.run(7_200, hangs).ripe())
+                .singleElement()
+                .satisfies(symptom -> assertThat(symptom.summary()).contains("get no answer"));
     }
 
     @Test
@@ -1246,9 +1296,10 @@ class CallSymptomsTest {
         Symptom absence = system.ripe().get(0);
         system.firing = Set.of(absence.id());
 
-        system.run(100, PRODUCER.andThen(each -> each.pair("worker2", "broker")
-                .calls(10, 90)
-                .open(1, 1)));
+        system.run(
+                100,
+                PRODUCER.andThen(
+                        each -> each.pair("worker2", "broker").calls(10, 90).open(1, 1)));
 
         assertThat(system.monitor.assessment(absence.rule(), absence.key())).isInstanceOf(Assessment.Healthy.class);
     }

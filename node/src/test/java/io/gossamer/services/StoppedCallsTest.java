@@ -16,9 +16,10 @@ class StoppedCallsTest {
     @Test
     void theOutageBeginsWhenTheLastReplicaStops() {
         assertThat(assess(calls(10, 0).setStoppedMillis(45_000)))
-                .isInstanceOfSatisfying(Assessment.Troubled.class, troubled -> assertThat(
-                                troubled.symptom().onsetUnixMillis())
-                        .isEqualTo(NOW - 45_000));
+                .isInstanceOfSatisfying(
+                        Assessment.Troubled.class,
+                        troubled ->
+                                assertThat(troubled.symptom().onsetUnixMillis()).isEqualTo(NOW - 45_000));
     }
 
     @Test

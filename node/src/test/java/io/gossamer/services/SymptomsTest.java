@@ -513,21 +513,23 @@ class SymptomsTest {
         users.millis = 200;
         services.run(20);
         for (String waiting : List.of("gateway", "shop")) {
-            Map<String, String> links = LinkSymptoms.find(services.monitor.symptoms(), ids -> ids.stream()
-                    .map(id -> {
-                        TraceSummary.Builder trace = TraceSummary.newBuilder()
-                                .setTraceId(id.toString())
-                                .setDurationSeconds(0.2);
-                        trace.getNetworkCallBuilder()
-                                .setVerdict("network")
-                                .setCause("delay")
-                                .setFrom("n2")
-                                .setTo("n1")
-                                .setNetworkSeconds(0.15)
-                                .addWaitingServices(waiting);
-                        return trace.build();
-                    })
-                    .toList());
+            Map<String, String> links = LinkSymptoms.find(
+                    services.monitor.symptoms(),
+                    ids -> ids.stream()
+                            .map(id -> {
+                                TraceSummary.Builder trace = TraceSummary.newBuilder()
+                                        .setTraceId(id.toString())
+                                        .setDurationSeconds(0.2);
+                                trace.getNetworkCallBuilder()
+                                        .setVerdict("network")
+                                        .setCause("delay")
+                                        .setFrom("n2")
+                                        .setTo("n1")
+                                        .setNetworkSeconds(0.15)
+                                        .addWaitingServices(waiting);
+                                return trace.build();
+                            })
+                            .toList());
             assertThat(links)
                     .isEqualTo(waiting.equals("shop") ? Map.of(symptom().id(), "n1,n2") : Map.of());
         }

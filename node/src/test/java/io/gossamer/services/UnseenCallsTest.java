@@ -39,8 +39,10 @@ class UnseenCallsTest {
 
         system.run(60, each -> each.pair("worker", "db").fails(ERROR, 20));
         Symptom outage = system.ripe().get(0);
-        system.run(200, unknown.andThen(each -> assertThat(assessment(each, outage))
-                .isNotInstanceOf(Assessment.Healthy.class)));
+        system.run(
+                200,
+                unknown.andThen(
+                        each -> assertThat(assessment(each, outage)).isNotInstanceOf(Assessment.Healthy.class)));
         assertThat(assessment(system.run(120, QUERIES), outage)).isInstanceOf(Assessment.Healthy.class);
     }
 
@@ -82,8 +84,11 @@ class UnseenCallsTest {
                 after(reads.andThen(each -> each.pair("worker", "db").calls("UPDATE", 4, 2)));
         long beganMillis = system.wallMillis();
 
-        system.restart(90).run(90, reads.andThen(each -> each.pair("worker", "db")
-                .waits("UPDATE", secondsSince(beganMillis, each))));
+        system.restart(90)
+                .run(
+                        90,
+                        reads.andThen(
+                                each -> each.pair("worker", "db").waits("UPDATE", secondsSince(beganMillis, each))));
 
         assertThat(system.summaries()).singleElement().asString().contains("UPDATE");
     }

@@ -83,8 +83,10 @@ public final class LinkStateTable {
     }
 
     private Optional<RowDelta> delta(SignedRow row) {
-        return signed(row.origin()).flatMap(base -> RowPatch.of(base, row)
-                .map(patch -> new RowDelta(row.origin(), base.version(), row.version(), patch, row.signature())));
+        return signed(row.origin())
+                .flatMap(base -> RowPatch.of(base, row)
+                        .map(patch ->
+                                new RowDelta(row.origin(), base.version(), row.version(), patch, row.signature())));
     }
 
     /**

@@ -86,9 +86,10 @@ final class RecentNews {
         List<MemberEntry> news = new ArrayList<>();
         state.entry(state.self).ifPresent(news::add);
         forgetOld();
-        records.descendingIterator().forEachRemaining(received -> state.entry(received.id())
-                .filter(entry -> entry.incarnation() == received.incarnation())
-                .ifPresent(news::add));
+        records.descendingIterator()
+                .forEachRemaining(received -> state.entry(received.id())
+                        .filter(entry -> entry.incarnation() == received.incarnation())
+                        .ifPresent(news::add));
         for (MemberEntry entry : news) {
             if (!theirs.mayHold(RowFilter.Row.of(entry.record)) && !lacking.addRecord(entry)) {
                 return false;

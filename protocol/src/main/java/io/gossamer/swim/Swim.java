@@ -252,9 +252,10 @@ public final class Swim implements SwimInputs {
                 row.outbound(),
                 row.inbound(),
                 row.coordinate());
-        SignedRow signed = LinkRowSigning.sign(mine, state.own.signer(), reference -> state.table
-                .byReference(reference)
-                .isEmpty());
+        SignedRow signed = LinkRowSigning.sign(
+                mine,
+                state.own.signer(),
+                reference -> state.table.byReference(reference).isEmpty());
         try {
             MemberEntry self = state.entry(state.self).orElseThrow();
             long before = state.table.rowOrder(self);

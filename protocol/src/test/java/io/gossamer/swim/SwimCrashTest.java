@@ -35,10 +35,11 @@ class SwimCrashTest {
                 assertThat(survivor.sees(victim).state()).isEqualTo(MemberState.DEAD);
             }
             List<Said> verdicts = mesh.saidSince(0, MembershipEvent.Unreachable.class);
-            assertThat(verdicts).as("only the crashed one, %s", mesh).allMatch(word -> ((MembershipEvent.Unreachable)
-                            word.event())
-                    .member()
-                    .equals(victim.id()));
+            assertThat(verdicts)
+                    .as("only the crashed one, %s", mesh)
+                    .allMatch(word -> ((MembershipEvent.Unreachable) word.event())
+                            .member()
+                            .equals(victim.id()));
             assertThat(verdicts).hasSize(count - 1);
         }
     }

@@ -27,12 +27,11 @@ public final class LocalisationBench {
                 byNetwork = byNetwork.plus(faults.score(neural));
             }
             SimReport.say("%-8s statistical %s; neural %s", type, byStatistics, byNetwork);
-            double target =
-                    switch (type) {
-                        case SHARED -> 0.97;
-                        case ECMP -> 0.92;
-                        default -> 0;
-                    };
+            double target = switch (type) {
+                case SHARED -> 0.97;
+                case ECMP -> 0.92;
+                default -> 0;
+            };
             report.bar(byStatistics.f1() >= target, type + " F1 is below " + target);
             allStatistical = allStatistical.plus(byStatistics);
             allNeural = allNeural.plus(byNetwork);

@@ -103,14 +103,17 @@ public final class RttSeriesBench {
     private static Score crossValidated(List<Labelled> all) {
         List<Double> factors = List.of(0.5, 1.0, 2.0);
         List<List<Score>> grid = factors.stream()
-                .flatMap(share -> factors.stream().map(noises -> all.stream()
-                        .map(series -> series.score(new ChangeDetector.Tuning(share, noises)))
-                        .toList()))
+                .flatMap(share -> factors.stream()
+                        .map(noises -> all.stream()
+                                .map(series -> series.score(new ChangeDetector.Tuning(share, noises)))
+                                .toList()))
                 .toList();
         return sum(IntStream.range(0, FOLDS)
                 .mapToObj(fold -> part(
-                        Collections.max(grid, Comparator.comparingDouble(scores -> part(scores, fold, false)
-                                .f1())),
+                        Collections.max(
+                                grid,
+                                Comparator.comparingDouble(
+                                        scores -> part(scores, fold, false).f1())),
                         fold,
                         true)));
     }

@@ -65,9 +65,10 @@ public final class FootprintBench {
         DaemonProcess first = mesh.add("n1", List.of(), Map.of()).start();
         for (int i = 1; i < size; i++) {
             DaemonProcess last = mesh.daemons().get(i - 1);
-            Await.until(last + " answers", 60, () -> last.api()
-                    .status(StatusRequest.getDefaultInstance())
-                    .hasNode());
+            Await.until(
+                    last + " answers",
+                    60,
+                    () -> last.api().status(StatusRequest.getDefaultInstance()).hasNode());
             mesh.add("n" + (i + 1), List.of(first.gossipAddress()), Map.of()).start();
         }
     }

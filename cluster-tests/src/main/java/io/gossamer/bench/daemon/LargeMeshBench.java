@@ -102,11 +102,14 @@ public final class LargeMeshBench {
             daemon.addVariable("GOSSAMER_JAVA_OPTS", ("-Xlog:gc:file=" + gcLog + " " + more).strip());
             daemon.start();
             site.start();
-            Await.until("leader of a single-node mesh", 120, () -> daemon.api()
-                    .raft(RaftRequest.getDefaultInstance())
-                    .getSummary()
-                    .getRole()
-                    .equals("leader"));
+            Await.until(
+                    "leader of a single-node mesh",
+                    120,
+                    () -> daemon.api()
+                            .raft(RaftRequest.getDefaultInstance())
+                            .getSummary()
+                            .getRole()
+                            .equals("leader"));
             Swarm.Settings base = LeaderOf500.settings(daemon, status(daemon), size);
             try (Swarm swarm = new Swarm(base.with(DEGREE, ZONES, SECRET, relays))) {
                 swarm.join();

@@ -52,11 +52,14 @@ public final class LeaderOf500 {
             String more = System.getenv().getOrDefault("GOSSAMER_JAVA_OPTS", "");
             daemon.addVariable("GOSSAMER_JAVA_OPTS", ("-Xlog:gc:file=" + gcLog + " " + more).strip());
             daemon.start();
-            Await.until("leader of a single-node mesh", 120, () -> daemon.api()
-                    .raft(RaftRequest.getDefaultInstance())
-                    .getSummary()
-                    .getRole()
-                    .equals("leader"));
+            Await.until(
+                    "leader of a single-node mesh",
+                    120,
+                    () -> daemon.api()
+                            .raft(RaftRequest.getDefaultInstance())
+                            .getSummary()
+                            .getRole()
+                            .equals("leader"));
             StatusReply alone = daemon.api().status(StatusRequest.getDefaultInstance());
             try (Swarm swarm = new Swarm(settings(daemon, alone, size));
                     LeaderCaller caller = new LeaderCaller(daemon)) {

@@ -91,10 +91,13 @@ public final class ManyHoldersBench {
         Map<String, String> settings = Map.of("node.zone", "office", "api.fanout_timeout", "20s");
         try (DaemonProcess daemon = new DaemonProcess(call.launcher(), directory, "asker", List.of(), settings)) {
             daemon.start();
-            Await.until("leader of a single-node mesh", 120, () -> daemon.api()
-                    .raft(RaftRequest.getDefaultInstance())
-                    .getSummary()
-                    .hasLeader());
+            Await.until(
+                    "leader of a single-node mesh",
+                    120,
+                    () -> daemon.api()
+                            .raft(RaftRequest.getDefaultInstance())
+                            .getSummary()
+                            .hasLeader());
             ManyHoldersBench bench = new ManyHoldersBench(daemon);
             Swarm.Settings mesh = LeaderOf500.settings(
                             daemon, daemon.api().status(StatusRequest.getDefaultInstance()), wanted * 108 / 100 + 8)
@@ -176,8 +179,10 @@ public final class ManyHoldersBench {
                     .map(member -> member.id().toString())
                     .sorted()
                     .toList();
-            placement.owners(trace).forEach(owner -> Optional.ofNullable(byId.get(owner))
-                    .ifPresent(holder -> holder.list(trace.toString(), holdersOfTrace)));
+            placement
+                    .owners(trace)
+                    .forEach(owner -> Optional.ofNullable(byId.get(owner))
+                            .ifPresent(holder -> holder.list(trace.toString(), holdersOfTrace)));
         }
     }
 

@@ -61,8 +61,11 @@ public final class ProgramCrashBench {
                 server.getValue().destroyForcibly();
                 Thread.sleep(APART_MILLIS);
             }
-            Await.until("a page for each server", 60, () -> servers.keySet().stream()
-                    .allMatch(port -> pagedMillis(sink, port).isPresent()));
+            Await.until(
+                    "a page for each server",
+                    60,
+                    () -> servers.keySet().stream()
+                            .allMatch(port -> pagedMillis(sink, port).isPresent()));
             double[] seconds = crashedMillis.entrySet().stream()
                     .mapToDouble(crash -> (pagedMillis(sink, crash.getKey()).orElseThrow() - crash.getValue()) / 1e3)
                     .sorted()

@@ -51,10 +51,13 @@ public final class RulesBench {
         try (MeshProcesses both = new MeshProcesses(call.launcher(), Files.createTempDirectory("gossamer-rules"))) {
             DaemonProcess with = both.add("with", List.of(), scrape).start();
             DaemonProcess without = both.add("without", List.of(), scrape).start();
-            Await.until("a leader", 60, () -> with.api()
-                    .raft(RaftRequest.getDefaultInstance())
-                    .getSummary()
-                    .hasLeader());
+            Await.until(
+                    "a leader",
+                    60,
+                    () -> with.api()
+                            .raft(RaftRequest.getDefaultInstance())
+                            .getSummary()
+                            .hasLeader());
             MeshConfigurationGrpc.newBlockingStub(with.api().getChannel())
                     .applyConfig(ApplyConfigRequest.newBuilder()
                             .setDocument(document(rules))

@@ -84,12 +84,15 @@ public final class StartOrders {
     /** The same list on all, itself in it: nobody founds a group, each says so, and one command mends it. */
     private static void fiveJoiningEachOther(MeshProcesses mesh) throws IOException {
         List<DaemonProcess> five = fiveListed(mesh, Map.of());
-        Await.until("every node reports that no Raft group exists", 45, () -> five.stream()
-                .allMatch(daemon -> daemon.api()
-                        .status(io.gossamer.proto.StatusRequest.getDefaultInstance())
-                        .getRaft()
-                        .getProblem()
-                        .contains("gossamer raft bootstrap")));
+        Await.until(
+                "every node reports that no Raft group exists",
+                45,
+                () -> five.stream()
+                        .allMatch(daemon -> daemon.api()
+                                .status(io.gossamer.proto.StatusRequest.getDefaultInstance())
+                                .getRaft()
+                                .getProblem()
+                                .contains("gossamer raft bootstrap")));
         five.get(0).api().raftBootstrap(RaftBootstrapRequest.getDefaultInstance());
     }
 

@@ -94,10 +94,13 @@ public final class TlsCostBench {
     }
 
     private static double awaitWrite(DaemonProcess node) {
-        return Await.until("a committed write", WAIT_SECONDS, () -> !node.api()
-                .drain(DrainRequest.getDefaultInstance())
-                .getText()
-                .isEmpty());
+        return Await.until(
+                "a committed write",
+                WAIT_SECONDS,
+                () -> !node.api()
+                        .drain(DrainRequest.getDefaultInstance())
+                        .getText()
+                        .isEmpty());
     }
 
     private static double median(double[] values) {

@@ -79,11 +79,14 @@ public final class WebUiBench {
 
     /** Waits until the daemon leads. The members have not joined yet. */
     public static Swarm swarmAround(DaemonProcess daemon, int size) throws Exception {
-        Await.until("leader of a single-node mesh", 120, () -> daemon.api()
-                .raft(RaftRequest.getDefaultInstance())
-                .getSummary()
-                .getRole()
-                .equals("leader"));
+        Await.until(
+                "leader of a single-node mesh",
+                120,
+                () -> daemon.api()
+                        .raft(RaftRequest.getDefaultInstance())
+                        .getSummary()
+                        .getRole()
+                        .equals("leader"));
         Swarm.Settings base = LeaderOf500.settings(daemon, status(daemon), size);
         return new Swarm(base.with(base.degree(), base.zones(), "", true));
     }

@@ -75,9 +75,10 @@ public final class CapacityBench {
 
     private void awaitLinks(DaemonProcess daemon) throws IOException {
         try {
-            Await.until("two nodes measure each other", 120, () -> gossamer("status")
-                    .text()
-                    .contains("all 2 links up"));
+            Await.until(
+                    "two nodes measure each other",
+                    120,
+                    () -> gossamer("status").text().contains("all 2 links up"));
         } catch (IllegalStateException never) {
             throw new IllegalStateException(gossamer("status").text() + daemon.logTail(10), never);
         }

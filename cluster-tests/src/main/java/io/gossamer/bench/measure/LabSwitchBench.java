@@ -99,9 +99,9 @@ public final class LabSwitchBench {
             for (int host = 0; host < hosts; host++) {
                 InetAddress address = InetAddress.getByName(ground.layout().addressOf(host));
                 addresses.add(new InetSocketAddress(address, PORT));
-                DatagramChannel socket =
-                        Namespaces.inside(ground.namespace(ground.layout().name(host)), () -> DatagramChannel.open()
-                                .bind(new InetSocketAddress(address, PORT)));
+                DatagramChannel socket = Namespaces.inside(
+                        ground.namespace(ground.layout().name(host)),
+                        () -> DatagramChannel.open().bind(new InetSocketAddress(address, PORT)));
                 socket.configureBlocking(false);
                 sockets.add(socket);
             }

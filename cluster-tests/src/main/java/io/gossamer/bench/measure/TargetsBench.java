@@ -53,10 +53,13 @@ public final class TargetsBench {
             DaemonProcess probing = mesh.add("n1", List.of(), alone).start();
             DaemonProcess idle = mesh.add("n2", List.of(), apart).start();
             for (DaemonProcess daemon : mesh.running()) {
-                Await.until(daemon + " is the leader", 60, () -> daemon.api()
-                        .raft(RaftRequest.getDefaultInstance())
-                        .getSummary()
-                        .getQuorum());
+                Await.until(
+                        daemon + " is the leader",
+                        60,
+                        () -> daemon.api()
+                                .raft(RaftRequest.getDefaultInstance())
+                                .getSummary()
+                                .getQuorum());
             }
             addTargets(probing, size);
             Thread.sleep(WARM_SECONDS * 1_000L);

@@ -52,9 +52,12 @@ public final class MirrorBench {
 
         long start = System.currentTimeMillis() - 2L * seconds * CounterLoad.INTERVAL_MILLIS;
         Map<NodeClient, CounterLoad> counters = new HashMap<>();
-        compare("samples", "series", 15, (node, second) -> counters.computeIfAbsent(
-                        node, first -> node.counters(0, SERIES, start))
-                .send(1));
+        compare(
+                "samples",
+                "series",
+                15,
+                (node, second) -> counters.computeIfAbsent(node, first -> node.counters(0, SERIES, start))
+                        .send(1));
         figures.put(
                 "sent_bytes_per_sample",
                 first(with).exported("gossamer_mirror_sent_bytes")

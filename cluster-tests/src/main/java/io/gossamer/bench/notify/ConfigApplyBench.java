@@ -48,8 +48,11 @@ public final class ConfigApplyBench {
                                         + ", type: webhook, url: 'http://127.0.0.1:9/'}]}")
                                 .build());
                 Pattern line = Pattern.compile("(\\S+) INFO .* version " + (round + 1) + " is in force");
-                Await.until("the version on every node", 60, () -> mesh.daemons().stream()
-                        .allMatch(daemon -> loggedMillis(daemon, line).isPresent()));
+                Await.until(
+                        "the version on every node",
+                        60,
+                        () -> mesh.daemons().stream()
+                                .allMatch(daemon -> loggedMillis(daemon, line).isPresent()));
                 double seconds = (mesh.daemons().stream()
                                         .mapToLong(daemon ->
                                                 loggedMillis(daemon, line).orElseThrow())

@@ -52,26 +52,35 @@ record Figure(
 
     /** Reads as "22 of 27". Its value is the quotient. */
     static Figure share(String label, String key, String totalKey) {
-        return new Figure(label, "", json -> divide(json, key, totalKey)
-                .map(share -> new Reading(
-                        share,
-                        format(number(json, key).orElseThrow()) + " of "
-                                + format(number(json, totalKey).orElseThrow()))));
+        return new Figure(
+                label,
+                "",
+                json -> divide(json, key, totalKey)
+                        .map(share -> new Reading(
+                                share,
+                                format(number(json, key).orElseThrow()) + " of "
+                                        + format(number(json, totalKey).orElseThrow()))));
     }
 
     /** A boolean that should be true. */
     static Figure check(String label, String key) {
-        return new Figure(label, "", json -> primitive(json, key)
-                        .filter(JsonPrimitive::isBoolean)
-                        .map(value -> value.getAsBoolean() ? new Reading(1, "yes") : new Reading(0, "no")))
+        return new Figure(
+                        label,
+                        "",
+                        json -> primitive(json, key)
+                                .filter(JsonPrimitive::isBoolean)
+                                .map(value -> value.getAsBoolean() ? new Reading(1, "yes") : new Reading(0, "no")))
                 .with("yes", value -> value == 1);
     }
 
     /** A text that lists names, and is empty if there are none. It has no target. */
     static Figure names(String label, String key) {
-        return new Figure(label, "", json -> primitive(json, key)
-                .map(JsonPrimitive::getAsString)
-                .map(names -> new Reading(0, names.isEmpty() ? "none" : names)));
+        return new Figure(
+                label,
+                "",
+                json -> primitive(json, key)
+                        .map(JsonPrimitive::getAsString)
+                        .map(names -> new Reading(0, names.isEmpty() ? "none" : names)));
     }
 
     Figure inReadme(String sentence) {

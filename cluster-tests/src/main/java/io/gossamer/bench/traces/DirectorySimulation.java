@@ -72,8 +72,9 @@ public final class DirectorySimulation {
     }
 
     void restart(String node) {
-        TraceRouter router = new TraceRouter(node, trace -> keptOn.computeIfAbsent(trace, key -> new HashSet<>())
-                .add(node));
+        TraceRouter router = new TraceRouter(
+                node,
+                trace -> keptOn.computeIfAbsent(trace, key -> new HashSet<>()).add(node));
         router.setMembers(placement, true);
         routers.put(node, router);
     }

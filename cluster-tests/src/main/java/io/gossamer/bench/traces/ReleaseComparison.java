@@ -74,8 +74,11 @@ final class ReleaseComparison {
 
     private static Mesh await(String name, MeshProcesses mesh) {
         List<TraceServer> servers = mesh.daemons().stream().map(TraceServer::of).toList();
-        Await.until("three members", 120, () -> mesh.daemons().stream()
-                .allMatch(daemon -> MeshProcesses.memberNames(daemon).size() == AgentWorkload.NODES));
+        Await.until(
+                "three members",
+                120,
+                () -> mesh.daemons().stream()
+                        .allMatch(daemon -> MeshProcesses.memberNames(daemon).size() == AgentWorkload.NODES));
         return new Mesh(name, mesh.daemons(), servers);
     }
 

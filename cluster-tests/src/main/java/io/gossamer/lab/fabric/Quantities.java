@@ -22,31 +22,27 @@ public final class Quantities {
 
     public static long nanos(String word) {
         Matcher number = read(word);
-        double unit =
-                switch (number.group(2)) {
-                    case "us" -> 1e3;
-                    case "ms" -> 1e6;
-                    case "s" -> 1e9;
-                    case "m" -> 60e9;
-                    case "h" -> 3_600e9;
-                    default ->
-                        throw new IllegalArgumentException(
-                                "'" + word + "' is not a duration: write 500us, 20ms, 10s, 2m or 1h");
-                };
+        double unit = switch (number.group(2)) {
+            case "us" -> 1e3;
+            case "ms" -> 1e6;
+            case "s" -> 1e9;
+            case "m" -> 60e9;
+            case "h" -> 3_600e9;
+            default ->
+                throw new IllegalArgumentException(
+                        "'" + word + "' is not a duration: write 500us, 20ms, 10s, 2m or 1h");
+        };
         return Math.round(Double.parseDouble(number.group(1)) * unit);
     }
 
     public static long bitsPerSecond(String word) {
         Matcher number = read(word);
-        double unit =
-                switch (number.group(2).toLowerCase(Locale.ROOT)) {
-                    case "kbit" -> 1e3;
-                    case "mbit" -> 1e6;
-                    case "gbit" -> 1e9;
-                    default ->
-                        throw new IllegalArgumentException(
-                                "'" + word + "' is not a rate: write 500kbit, 10mbit, 1gbit");
-                };
+        double unit = switch (number.group(2).toLowerCase(Locale.ROOT)) {
+            case "kbit" -> 1e3;
+            case "mbit" -> 1e6;
+            case "gbit" -> 1e9;
+            default -> throw new IllegalArgumentException("'" + word + "' is not a rate: write 500kbit, 10mbit, 1gbit");
+        };
         long rate = Math.round(Double.parseDouble(number.group(1)) * unit);
         if (rate < 1_000) {
             throw new IllegalArgumentException("'" + word + "' is too slow: the minimum is 1kbit");
@@ -57,15 +53,13 @@ public final class Quantities {
     /** Powers of 1,024. */
     public static long bytes(String word) {
         Matcher number = read(word);
-        double unit =
-                switch (number.group(2).toLowerCase(Locale.ROOT)) {
-                    case "" -> 1;
-                    case "k" -> 1 << 10;
-                    case "m" -> 1 << 20;
-                    case "g" -> 1 << 30;
-                    default ->
-                        throw new IllegalArgumentException("'" + word + "' is not a size: write 1200, 64k, 100m, 1g");
-                };
+        double unit = switch (number.group(2).toLowerCase(Locale.ROOT)) {
+            case "" -> 1;
+            case "k" -> 1 << 10;
+            case "m" -> 1 << 20;
+            case "g" -> 1 << 30;
+            default -> throw new IllegalArgumentException("'" + word + "' is not a size: write 1200, 64k, 100m, 1g");
+        };
         return Math.round(Double.parseDouble(number.group(1)) * unit);
     }
 

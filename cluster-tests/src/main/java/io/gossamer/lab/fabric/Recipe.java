@@ -37,19 +37,18 @@ public final class Recipe {
     /** Throws IllegalArgumentException, in words for a person. */
     public static Recipe parse(String verb, List<String> amounts) {
         List<String> rest = new ArrayList<>(amounts);
-        Recipe recipe =
-                switch (verb) {
-                    case "cut" -> matched(rest, ignored -> Impairments.cut());
-                    case "loss" -> loss(rest);
-                    case "delay" -> delay(rest);
-                    case "duplicate" -> duplicate(rest);
-                    case "reorder" -> reorder(rest);
-                    case "rate" -> rate(rest);
-                    case "mtu" -> mtu(rest);
-                    case "dscp-clear" -> new Recipe(ignored -> Impairments.clearingDscp());
-                    case "flap" -> flap(rest);
-                    default -> throw new IllegalArgumentException("unknown fault '" + verb + "': use one of " + VERBS);
-                };
+        Recipe recipe = switch (verb) {
+            case "cut" -> matched(rest, ignored -> Impairments.cut());
+            case "loss" -> loss(rest);
+            case "delay" -> delay(rest);
+            case "duplicate" -> duplicate(rest);
+            case "reorder" -> reorder(rest);
+            case "rate" -> rate(rest);
+            case "mtu" -> mtu(rest);
+            case "dscp-clear" -> new Recipe(ignored -> Impairments.clearingDscp());
+            case "flap" -> flap(rest);
+            default -> throw new IllegalArgumentException("unknown fault '" + verb + "': use one of " + VERBS);
+        };
         if (!rest.isEmpty()) {
             throw new IllegalArgumentException(verb + " does not accept '" + String.join(" ", rest) + "'");
         }

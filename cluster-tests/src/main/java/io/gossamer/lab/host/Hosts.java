@@ -109,9 +109,10 @@ public final class Hosts implements AutoCloseable {
     public void start() throws IOException {
         hosts.get(0).start();
         DaemonProcess first = hosts.get(0).daemon();
-        Await.until("n1 answers", ANSWER_SECONDS_MAX, () -> first.api()
-                .status(StatusRequest.getDefaultInstance())
-                .hasNode());
+        Await.until(
+                "n1 answers",
+                ANSWER_SECONDS_MAX,
+                () -> first.api().status(StatusRequest.getDefaultInstance()).hasNode());
         for (LabHost host : hosts.subList(1, hosts.size())) {
             host.start();
         }

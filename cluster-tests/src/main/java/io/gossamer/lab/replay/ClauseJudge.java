@@ -155,16 +155,24 @@ public final class ClauseJudge {
     /** It has stopped if a sample lacks it or its listeners. One that is named after its service may bear any name in the samples. */
     private boolean hasStopped(String program, String node, long fromMs, long toMs) {
         return samples(node, fromMs, toMs).findAny().isEmpty()
-                || anySample(node, fromMs, toMs, sample -> sample.getInstancesList().stream()
-                        .noneMatch(each -> each.getName().equals(program)
-                                && each.getStartedMillis() > 0
-                                && each.getListenersCount() > 0));
+                || anySample(
+                        node,
+                        fromMs,
+                        toMs,
+                        sample -> sample.getInstancesList().stream()
+                                .noneMatch(each -> each.getName().equals(program)
+                                        && each.getStartedMillis() > 0
+                                        && each.getListenersCount() > 0));
     }
 
     private boolean listens(int port, String node, long fromMs, long toMs) {
-        return anySample(node, fromMs, toMs, sample -> sample.getInstancesList().stream()
-                        .flatMap(instance -> instance.getListenersList().stream())
-                        .anyMatch(listener -> listener.getPort() == port))
+        return anySample(
+                        node,
+                        fromMs,
+                        toMs,
+                        sample -> sample.getInstancesList().stream()
+                                .flatMap(instance -> instance.getListenersList().stream())
+                                .anyMatch(listener -> listener.getPort() == port))
                 || evidence.stream()
                         .filter(each ->
                                 each.frame().node().equals(node) && each.frame().atMs() <= toMs)

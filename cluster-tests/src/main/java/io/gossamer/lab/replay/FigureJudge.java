@@ -151,8 +151,10 @@ final class FigureJudge {
         Stream<Optional<String>> requests = REQUESTS.matcher(summary).results().map(said -> {
             Predicate<Count> wanted =
                     inTime.and(count -> count.source().contains(said.group(4))).and(ofRoute(said));
-            return judge(said, recentMs, Stream.of(logged, traced).map(counts -> counts.stream()
-                    .filter(wanted)));
+            return judge(
+                    said,
+                    recentMs,
+                    Stream.of(logged, traced).map(counts -> counts.stream().filter(wanted)));
         });
         Stream<Optional<String>> calls = CALLS.matcher(summary)
                 .results()

@@ -50,8 +50,9 @@ final class ReplayedMesh implements Neighbourhood {
 
     @Override
     public void observeCluster(Inquiry inquiry, Facts facts) {
-        nodes.stream().filter(node -> node.reachable).forEach(node -> WorkloadStates.of(node.cluster)
-                .observe(inquiry, facts));
+        nodes.stream()
+                .filter(node -> node.reachable)
+                .forEach(node -> WorkloadStates.of(node.cluster).observe(inquiry, facts));
     }
 
     @Override

@@ -100,14 +100,13 @@ public record Order(String verb, String target, List<String> amounts) {
     }
 
     private void checkAmounts() {
-        int wanted =
-                switch (verb) {
-                    case "stutter" -> 2;
-                    case "throttle", "squeeze", "slow", "icmp", "load" -> 1;
-                    case "clock" -> amounts.size() == 2 ? 2 : 1;
-                    case "freeze", "corrupt" -> Math.min(1, amounts.size());
-                    default -> 0;
-                };
+        int wanted = switch (verb) {
+            case "stutter" -> 2;
+            case "throttle", "squeeze", "slow", "icmp", "load" -> 1;
+            case "clock" -> amounts.size() == 2 ? 2 : 1;
+            case "freeze", "corrupt" -> Math.min(1, amounts.size());
+            default -> 0;
+        };
         if (amounts.size() != wanted) {
             throw new IllegalArgumentException(
                     verb + " takes " + wanted + " arguments after its target, not " + amounts);

@@ -222,13 +222,12 @@ public record Scenario(
 
         private static Step waiting(String rest, int number) {
             String[] words = rest.split("\\s+");
-            Step.Kind kind =
-                    switch (words[0]) {
-                        case "raised" -> Step.Kind.WAIT_RAISED;
-                        case "resolved" -> Step.Kind.WAIT_RESOLVED;
-                        case "equal" -> Step.Kind.WAIT_EQUAL;
-                        default -> Step.Kind.WAIT;
-                    };
+            Step.Kind kind = switch (words[0]) {
+                case "raised" -> Step.Kind.WAIT_RAISED;
+                case "resolved" -> Step.Kind.WAIT_RESOLVED;
+                case "equal" -> Step.Kind.WAIT_EQUAL;
+                default -> Step.Kind.WAIT;
+            };
             long nanos = Quantities.nanos(words[words.length - 1]);
             if (nanos > LONGEST_NANOS || words.length != (kind == Step.Kind.WAIT ? 1 : 2)) {
                 throw new IllegalArgumentException(

@@ -123,8 +123,10 @@ public final class OutageScoreboard {
         return "| Measure | Result |\n|---|---|\n"
                 + share("Faults with one page, right when first sent", fault, Verdict::isRightAtFirst)
                 + share("Faults with one page, right by its last update", fault, Verdict::isRightAtLast)
-                + share("Faults with any page", fault, verdict -> !verdict.pages()
-                        .isEmpty())
+                + share(
+                        "Faults with any page",
+                        fault,
+                        verdict -> !verdict.pages().isEmpty())
                 + share(
                         "Triggers named",
                         verdict -> !verdict.scenario().trigger().isEmpty(),

@@ -149,8 +149,9 @@ final class Recorder implements Closeable {
             if (response.statusCode() != 200) {
                 progress.say("  " + node + " answered " + response.statusCode() + " to " + path);
             }
-            response.headers().firstValue("Content-Type").ifPresent(value -> exchange.getResponseHeaders()
-                    .set("Content-Type", value));
+            response.headers()
+                    .firstValue("Content-Type")
+                    .ifPresent(value -> exchange.getResponseHeaders().set("Content-Type", value));
             exchange.sendResponseHeaders(
                     response.statusCode(), response.body().length == 0 ? -1 : response.body().length);
             exchange.getResponseBody().write(response.body());

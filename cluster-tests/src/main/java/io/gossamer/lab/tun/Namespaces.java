@@ -109,8 +109,10 @@ public final class Namespaces {
 
     private static void endProcessesIn(String name) throws IOException {
         Command.Outcome pids = Command.run(environment(), COMMAND_SECONDS_MAX, List.of("ip", "netns", "pids", name));
-        pids.text().lines().filter(line -> line.matches("\\d+")).forEach(pid -> ProcessHandle.of(Long.parseLong(pid))
-                .ifPresent(ProcessHandle::destroyForcibly));
+        pids.text()
+                .lines()
+                .filter(line -> line.matches("\\d+"))
+                .forEach(pid -> ProcessHandle.of(Long.parseLong(pid)).ifPresent(ProcessHandle::destroyForcibly));
     }
 
     /** What labs whose process is gone have left: namespaces, and their directories with the mounts in them. */

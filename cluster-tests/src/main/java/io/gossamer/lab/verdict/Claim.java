@@ -30,12 +30,11 @@ record Claim(String what, String kind) {
     static Claim of(Told told) {
         String from = told.labels().getOrDefault("from", "");
         String to = told.labels().getOrDefault("to", "");
-        String arrow =
-                switch (told.labels().getOrDefault("direction", "")) {
-                    case "one_way" -> "->";
-                    case "both" -> "<->";
-                    default -> "--";
-                };
+        String arrow = switch (told.labels().getOrDefault("direction", "")) {
+            case "one_way" -> "->";
+            case "both" -> "<->";
+            default -> "--";
+        };
         return switch (told.rule()) {
             case "node_unreachable" ->
                 new Claim(

@@ -88,15 +88,17 @@ final class VirtualHost implements ProbeWire, LinkMeterListener {
 
     /** Traces the next route that is due. */
     void trace() {
-        analyzer.survey().next(now()).ifPresent(request -> analyzer.survey()
-                .traced(
-                        request,
-                        IntStream.rangeClosed(1, request.routers())
-                                .mapToObj(ttl -> hop(request, ttl)
-                                        .or(() -> hop(request, ttl))
-                                        .orElse(""))
-                                .toList(),
-                        now()));
+        analyzer.survey()
+                .next(now())
+                .ifPresent(request -> analyzer.survey()
+                        .traced(
+                                request,
+                                IntStream.rangeClosed(1, request.routers())
+                                        .mapToObj(ttl -> hop(request, ttl)
+                                                .or(() -> hop(request, ttl))
+                                                .orElse(""))
+                                        .toList(),
+                                now()));
     }
 
     private Optional<String> hop(RouteSurvey.Request request, int ttl) {

@@ -158,8 +158,10 @@ public final class VirtualLab {
             switch (step.kind()) {
                 case ORDER -> carryOut(step.order().orElseThrow());
                 case WAIT_RAISED ->
-                    advance(step.nanos(), () -> verdict().findings().stream()
-                            .allMatch(finding -> finding.told().isPresent()));
+                    advance(
+                            step.nanos(),
+                            () -> verdict().findings().stream()
+                                    .allMatch(finding -> finding.told().isPresent()));
                 case WAIT_RESOLVED ->
                     advance(step.nanos(), () -> control.view().open().isEmpty());
                 default -> advance(step.nanos(), () -> false);

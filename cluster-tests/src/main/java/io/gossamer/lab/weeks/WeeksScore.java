@@ -79,8 +79,10 @@ final class WeeksScore {
         if (!trials.isEmpty()) {
             header(out, "Outages caught, and the median time to the page");
             LEVELS.values()
-                    .forEach(level -> caught(out, level + " requests a minute", trial -> trial.level()
-                            .equals(level)));
+                    .forEach(level -> caught(
+                            out,
+                            level + " requests a minute",
+                            trial -> trial.level().equals(level)));
             for (Outage.Kind kind : Outage.Kind.values()) {
                 String name = kind.name().toLowerCase(Locale.ROOT).replace('_', ' ');
                 caught(out, name, trial -> trial.kind() == kind);

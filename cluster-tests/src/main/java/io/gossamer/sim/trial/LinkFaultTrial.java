@@ -116,9 +116,11 @@ public final class LinkFaultTrial {
     }
 
     private void watch(long endNanos) {
-        faultyAt.values().stream().min(Long::compare).ifPresent(since -> SHARE_SECONDS.stream()
-                .filter(seconds -> simulation.nowNanos() - since >= seconds * Simulation.SECOND)
-                .forEach(seconds -> sharesShown.computeIfAbsent(seconds, first -> shareShown())));
+        faultyAt.values().stream()
+                .min(Long::compare)
+                .ifPresent(since -> SHARE_SECONDS.stream()
+                        .filter(seconds -> simulation.nowNanos() - since >= seconds * Simulation.SECOND)
+                        .forEach(seconds -> sharesShown.computeIfAbsent(seconds, first -> shareShown())));
         faultyAt.forEach((node, since) -> {
             if (!flagged.containsKey(node) && isFlagged(node)) {
                 flagged.put(node, (simulation.nowNanos() - since) / 1e9);

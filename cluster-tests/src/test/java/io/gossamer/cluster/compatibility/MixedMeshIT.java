@@ -53,8 +53,10 @@ class MixedMeshIT extends ReleaseUpgradeBase {
         }
         endAnIncident(n1);
         Instant sampled = Instant.now().isAfter(started.plusSeconds(20)) ? Instant.now() : started.plusSeconds(20);
-        Await.until("the host samples are complete", WAIT_SECONDS, () -> Instant.now()
-                .isAfter(sampled.plusSeconds(15)));
+        Await.until(
+                "the host samples are complete",
+                WAIT_SECONDS,
+                () -> Instant.now().isAfter(sampled.plusSeconds(15)));
 
         String range = " --since " + minute.minusSeconds(60) + " --until " + minute.plusSeconds(120);
         Map<String, String> stored = new LinkedHashMap<>();

@@ -89,8 +89,10 @@ class OpenAlertsUpgradeIT extends ClusterTest {
         Cli.awaitOutput(node, "rules", "single_zone");
         Cli.awaitOutput(node, "alerts", "single_zone");
         outages.add(breakTarget(node, "audited"));
-        Await.until("the receiver's line", WAIT_SECONDS, () -> Files.readString(audit)
-                .contains("firing target_down audited"));
+        Await.until(
+                "the receiver's line",
+                WAIT_SECONDS,
+                () -> Files.readString(audit).contains("firing target_down audited"));
     }
 
     private static String breakTarget(DaemonProcess via, String name) throws IOException {
@@ -102,8 +104,10 @@ class OpenAlertsUpgradeIT extends ClusterTest {
     }
 
     private static void awaitAll(HeldWebhook webhook, String status, List<String> targets) {
-        Await.until(targets + " are " + status, WAIT_SECONDS, () -> sent(webhook, status)
-                .containsAll(targets));
+        Await.until(
+                targets + " are " + status,
+                WAIT_SECONDS,
+                () -> sent(webhook, status).containsAll(targets));
     }
 
     /** The target of each distinct message, since delivery is at least once. */

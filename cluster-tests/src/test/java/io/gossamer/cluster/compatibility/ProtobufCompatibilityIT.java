@@ -64,9 +64,10 @@ class ProtobufCompatibilityIT {
         String scope = file.getName() + " " + file.getPackage();
         file.getMessageTypeList().forEach(message -> addMessage(scope, message, definitions));
         file.getEnumTypeList().forEach(type -> addEnum(scope, type, definitions));
-        file.getServiceList().forEach(service -> service.getMethodList()
-                .forEach(rpc -> definitions.add(
-                        scope + "." + service.getName() + " " + rpc.toBuilder().clearOptions())));
+        file.getServiceList()
+                .forEach(service -> service.getMethodList()
+                        .forEach(rpc -> definitions.add(scope + "." + service.getName() + " "
+                                + rpc.toBuilder().clearOptions())));
     }
 
     private static void addMessage(String parent, DescriptorProto message, Set<String> definitions) {

@@ -50,10 +50,13 @@ abstract class ReleaseUpgradeBase extends ClusterTest {
 
     void failTarget(DaemonProcess node, String name) {
         Cli.ok(node, "target add tcp://127.0.0.1:" + FreePorts.block() + " --every 1s --name " + name);
-        Await.until(name + " is down", WAIT_SECONDS, () -> Cli.at(node, "alerts")
-                .text()
-                .lines()
-                .anyMatch(line -> line.contains(name) && line.contains("firing")));
+        Await.until(
+                name + " is down",
+                WAIT_SECONDS,
+                () -> Cli.at(node, "alerts")
+                        .text()
+                        .lines()
+                        .anyMatch(line -> line.contains(name) && line.contains("firing")));
     }
 
     String oldCli(DaemonProcess node, String arguments) throws IOException {

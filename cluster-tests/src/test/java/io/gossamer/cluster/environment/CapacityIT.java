@@ -77,9 +77,12 @@ class CapacityIT {
                     start,
                     "\"id\":\"1\",\"kind\":\"CLIENT\",\"duration\":845000,\"tags\":{\"http.response.body.size\":\"5000000\"}");
 
-            Await.until("the link is blamed", 120, () -> gossamer(two, "trace", "abc", "-o", "json")
-                    .text()
-                    .matches("(?s).*measured capacity of (4[89]|5[01])\\.\\d Mbit/s.*"));
+            Await.until(
+                    "the link is blamed",
+                    120,
+                    () -> gossamer(two, "trace", "abc", "-o", "json")
+                            .text()
+                            .matches("(?s).*measured capacity of (4[89]|5[01])\\.\\d Mbit/s.*"));
             assertThat(gossamer(one, "traces", "--verdict", "network").text()).contains("abc");
         }
     }
@@ -112,9 +115,10 @@ class CapacityIT {
                 "512kb");
         agent(one, "n1");
         agent(two, "n2", "--join", "10.78.0.1:7401");
-        Await.until("both measure each other", 90, () -> gossamer(one, "status")
-                .text()
-                .contains("all 2 links up"));
+        Await.until(
+                "both measure each other",
+                90,
+                () -> gossamer(one, "status").text().contains("all 2 links up"));
     }
 
     private static Command.Outcome gossamer(Sandbox host, String... words) throws IOException {

@@ -80,9 +80,10 @@ class FullDiskIT extends ClusterTest {
             DaemonProcess well = sick == n2 ? n3 : n2;
             fill(host, sick, 0);
             Await.until("its status says so", 60, () -> speaksOfItsDisk(sick));
-            Await.until("another leads", 60, () -> mesh.leader()
-                    .filter(leader -> leader != sick)
-                    .isPresent());
+            Await.until(
+                    "another leads",
+                    60,
+                    () -> mesh.leader().filter(leader -> leader != sick).isPresent());
             awaitFreshLinks(sick, well);
             awaitAlertAbout(sick, well, "free space");
             String voter = raft(sick).getPeerId();
@@ -100,8 +101,11 @@ class FullDiskIT extends ClusterTest {
             assertThat(sick.starts()).as("it went on all the time").isEqualTo(1);
             // Ratis prints its own traces of it; nothing else may have gone wrong.
             assertThat(failures(sick.logText())).allMatch(FullDiskIT::isOfTheFullDisk);
-            Await.until("the alert is over, too", 60, () -> Witness.firing(well).stream()
-                    .noneMatch(alert -> alert.getRule().equals("node_storage")));
+            Await.until(
+                    "the alert is over, too",
+                    60,
+                    () -> Witness.firing(well).stream()
+                            .noneMatch(alert -> alert.getRule().equals("node_storage")));
 
             DaemonProcess leader = mesh.leader().orElseThrow();
             empty(host.inside(leader.dataDir()));
@@ -111,10 +115,13 @@ class FullDiskIT extends ClusterTest {
 
     /** On a node that has no trouble itself: whoever is on call need not ask the right one. */
     private static void awaitAlertAbout(DaemonProcess subject, DaemonProcess asked, String words) {
-        Await.until(asked + " shows an alert that " + subject + " " + words, 60, () -> Witness.firing(asked).stream()
-                .anyMatch(alert -> alert.getRule().equals("node_storage")
-                        && alert.getSubject().equals(subject.name())
-                        && alert.getSummary().contains(words)));
+        Await.until(
+                asked + " shows an alert that " + subject + " " + words,
+                60,
+                () -> Witness.firing(asked).stream()
+                        .anyMatch(alert -> alert.getRule().equals("node_storage")
+                                && alert.getSubject().equals(subject.name())
+                                && alert.getSummary().contains(words)));
     }
 
     /** As {@code rm -rf} does it, beside a daemon that writes on. */

@@ -270,8 +270,10 @@ class KubernetesIT {
 
     private void awaitOutput(String pod, String arguments, String... parts) throws IOException {
         try {
-            Await.until(String.join(", ", parts), WAIT_SECONDS, () -> List.of(parts).stream()
-                    .allMatch(gossamer(pod, arguments)::contains));
+            Await.until(
+                    String.join(", ", parts),
+                    WAIT_SECONDS,
+                    () -> List.of(parts).stream().allMatch(gossamer(pod, arguments)::contains));
         } catch (RuntimeException | AssertionError late) {
             throw new AssertionError(
                     gossamer(pod, arguments) + pods.get(pod).host().log(pod), late);

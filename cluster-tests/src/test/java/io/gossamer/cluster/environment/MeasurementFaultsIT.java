@@ -143,8 +143,9 @@ class MeasurementFaultsIT {
             agent(host, "n1", "", "--config /mnt/n1.yaml");
             apply(
                     host,
-                    IntStream.rangeClosed(1, 5).mapToObj(i -> "{name: t%d, url: 'tcp://t%1$d.test:7405', every: %ds}"
-                            .formatted(i, 2 * i)));
+                    IntStream.rangeClosed(1, 5)
+                            .mapToObj(
+                                    i -> "{name: t%d, url: 'tcp://t%1$d.test:7405', every: %ds}".formatted(i, 2 * i)));
             Await.until("an answer", 60, () -> get(host, "/api/v1/targets").contains("up from 1 node"));
             sh(host, "gossamer receivers test ops");
             host.awaitLog("server", "GET at 10.66.0.1", 60);
@@ -171,8 +172,10 @@ class MeasurementFaultsIT {
             assertThat(firedTargetAlerts(host))
                     .containsExactly(
                             "DNS resolver 127.0.0.53 gives no answer, so these targets cannot be probed: t1, t2, t3, t4, t5");
-            Await.until("its end", 90, () -> get(host, "/api/v1/alerts?include_resolved=true")
-                    .contains("names resolve again"));
+            Await.until(
+                    "its end",
+                    90,
+                    () -> get(host, "/api/v1/alerts?include_resolved=true").contains("names resolve again"));
             assertThat(firedTargetAlerts(host)).hasSize(1);
         }
     }

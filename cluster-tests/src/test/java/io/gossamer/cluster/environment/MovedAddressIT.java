@@ -65,9 +65,10 @@ class MovedAddressIT {
 
             run(two, family.change("del", 3, "cable"));
             run(two, family.change("add", 9, "cable"));
-            Await.until("n3 is found at its new address", 30, () -> gossamer(one, family, "members")
-                    .text()
-                    .contains(family.at(9, 7401)));
+            Await.until(
+                    "n3 is found at its new address",
+                    30,
+                    () -> gossamer(one, family, "members").text().contains(family.at(9, 7401)));
             awaitStatus(one, family, "3/3 alive", "all 6 links up", "no alert firing", "voters 3/3");
             assertThat(gossamer(one, family, "members").text()).doesNotContain(family.at(3, 7401));
             assertThat(two.log("n3")).contains("its address changed from " + family.host(3) + " to " + family.host(9));
@@ -80,9 +81,10 @@ class MovedAddressIT {
             run(two, family.change("del", 9, "cable"));
             Await.until("it says that it has none", 20, () -> two.log("n3").contains("node.no_address"));
             run(two, family.change("add", 4, "cable"));
-            Await.until("n3 is found there", 30, () -> gossamer(one, family, "members")
-                    .text()
-                    .contains(family.at(4, 7401)));
+            Await.until(
+                    "n3 is found there",
+                    30,
+                    () -> gossamer(one, family, "members").text().contains(family.at(4, 7401)));
             awaitStatus(one, family, "3/3 alive", "all 6 links up", "no alert firing");
             assertThat(gossamer(one, family, "members").text())
                     .doesNotContain("127.0.0.1")

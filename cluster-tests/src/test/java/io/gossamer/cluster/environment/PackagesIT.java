@@ -311,8 +311,10 @@ class PackagesIT {
                       -d '[{"traceId":"%s","id":"%<s","name":"checkout","duration":1000,"localEndpoint":{"serviceName":"shop"}}]' \\
                       https://localhost:%d/api/v2/spans
                     """.formatted(launcher, apiAddress(), CA_FILE, TRACE_ID, secondPorts + 4));
-            Await.until("the other node returns the trace", 60, () -> gossamer("trace " + TRACE_ID)
-                    .contains("checkout"));
+            Await.until(
+                    "the other node returns the trace",
+                    60,
+                    () -> gossamer("trace " + TRACE_ID).contains("checkout"));
 
             asUser("""
                     echo 'alerting: {receivers: [{name: ops, type: webhook, url: "%s"}]}' >>~/.config/gossamer/gossamer.yaml
@@ -320,8 +322,10 @@ class PackagesIT {
                     """.formatted(webhook.url(), launcher, apiAddress()));
 
             second.destroyForcibly();
-            Await.until("the survivor sends an alert", 120, () -> !webhook.arrivals()
-                    .isEmpty());
+            Await.until(
+                    "the survivor sends an alert",
+                    120,
+                    () -> !webhook.arrivals().isEmpty());
             assertThat(gossamer("alerts")).contains("alone");
         }
 

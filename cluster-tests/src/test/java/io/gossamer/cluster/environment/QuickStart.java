@@ -135,9 +135,10 @@ final class QuickStart implements AutoCloseable {
     }
 
     private void awaitOutput(int host, String command, String expected) {
-        Await.until("'" + expected + "' from " + command, WAIT_SECONDS, () -> attempt(host, command)
-                .text()
-                .contains(expected));
+        Await.until(
+                "'" + expected + "' from " + command,
+                WAIT_SECONDS,
+                () -> attempt(host, command).text().contains(expected));
     }
 
     private Command.Outcome attempt(int host, String command) throws IOException {

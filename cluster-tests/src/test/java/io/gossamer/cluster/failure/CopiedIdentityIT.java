@@ -67,9 +67,12 @@ class CopiedIdentityIT extends ClusterTest {
         assertNobodyIsMissedFor(8);
         // The copy is thrown away: the original stands, and in a while nobody speaks of it any more.
         copy.terminate();
-        Await.until("n3 stands everywhere", 20, () -> List.of(n1, n2).stream()
-                .allMatch(other -> Witness.member(other, "n3").getState() == MemberState.ALIVE
-                        && Witness.member(other, "n3").getPorts().getGossip() == n3.port(0)));
+        Await.until(
+                "n3 stands everywhere",
+                20,
+                () -> List.of(n1, n2).stream()
+                        .allMatch(other -> Witness.member(other, "n3").getState() == MemberState.ALIVE
+                                && Witness.member(other, "n3").getPorts().getGossip() == n3.port(0)));
         assertThat(Witness.member(n1, "n3").getId()).isEqualTo(id);
     }
 
@@ -116,8 +119,11 @@ class CopiedIdentityIT extends ClusterTest {
 
     private void assertTheMeshIsWhole(String id) {
         mesh.awaitComplete(60);
-        Await.until("no problem is left", 60, () -> mesh.running().stream()
-                .allMatch(daemon -> Witness.problems(daemon).isEmpty()));
+        Await.until(
+                "no problem is left",
+                60,
+                () -> mesh.running().stream()
+                        .allMatch(daemon -> Witness.problems(daemon).isEmpty()));
         assertThat(Witness.member(n1, "n3").getId()).isEqualTo(id);
         assertThat(Witness.member(n1, "n4").getId()).isNotEqualTo(id).isNotEmpty();
         assertThat(Witness.everFired(n1)).isEmpty();

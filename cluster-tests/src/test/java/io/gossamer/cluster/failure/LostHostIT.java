@@ -76,9 +76,10 @@ class LostHostIT extends ClusterTest {
     }
 
     private static void awaitSum(NodeClient node, String query, double expected) {
-        Await.untilEmpty(query + " is " + expected, 90, () -> Stream.of(node.sum(query))
-                .filter(sum -> sum != expected)
-                .toList());
+        Await.untilEmpty(
+                query + " is " + expected,
+                90,
+                () -> Stream.of(node.sum(query)).filter(sum -> sum != expected).toList());
     }
 
     @Test
@@ -197,8 +198,11 @@ class LostHostIT extends ClusterTest {
                     .start();
             mesh.awaitComplete(180);
             mesh.awaitVoters(5, 180);
-            Await.until(name + " is adopted", 60, () -> mesh.running().stream()
-                    .anyMatch(node -> node.logText().contains("Adopted the data of " + name)));
+            Await.until(
+                    name + " is adopted",
+                    60,
+                    () -> mesh.running().stream()
+                            .anyMatch(node -> node.logText().contains("Adopted the data of " + name)));
         }
 
         NodeClient last = running().get(4);

@@ -32,8 +32,10 @@ class LostQuorumIT extends ClusterTest {
         n2.wipe();
         n3.wipe();
 
-        Await.until("status names the way out", 40, () -> Witness.problems(n1).stream()
-                .anyMatch(problem -> problem.contains("gossamer raft recover")));
+        Await.until(
+                "status names the way out",
+                40,
+                () -> Witness.problems(n1).stream().anyMatch(problem -> problem.contains("gossamer raft recover")));
         Command.Outcome status = Witness.gossamer(n1, "status");
         assertThat(status.code()).isNotZero();
         assertThat(status.text()).contains("no quorum", "gossamer raft recover --gone n2,n3", "voters 1/3");
@@ -41,8 +43,12 @@ class LostQuorumIT extends ClusterTest {
 
         Command.Outcome recovered = recover(n1, "n2,n3");
         assertThat(recovered.code()).as(recovered.text()).isZero();
-        Await.until("alerts go through the group again", 40, () -> Witness.firing(n1).stream()
-                .anyMatch(alert -> isDecidedByTheGroup(alert) && alert.getRule().equals("alone")));
+        Await.until(
+                "alerts go through the group again",
+                40,
+                () -> Witness.firing(n1).stream()
+                        .anyMatch(alert ->
+                                isDecidedByTheGroup(alert) && alert.getRule().equals("alone")));
 
         n2.start();
         mesh.awaitComplete(90);
@@ -50,10 +56,13 @@ class LostQuorumIT extends ClusterTest {
         n3.start();
         mesh.awaitComplete(90);
         mesh.awaitVoters(3, 60);
-        Await.untilEmpty("nothing fires", 60, () -> mesh.running().stream()
-                .flatMap(daemon -> Witness.firing(daemon).stream())
-                .map(alert -> alert.getRule() + ": " + alert.getSummary())
-                .toList());
+        Await.untilEmpty(
+                "nothing fires",
+                60,
+                () -> mesh.running().stream()
+                        .flatMap(daemon -> Witness.firing(daemon).stream())
+                        .map(alert -> alert.getRule() + ": " + alert.getSummary())
+                        .toList());
         assertThat(mesh.identities()).as("one mesh, one group").hasSize(2);
     }
 

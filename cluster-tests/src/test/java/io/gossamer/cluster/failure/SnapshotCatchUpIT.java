@@ -66,8 +66,10 @@ class SnapshotCatchUpIT extends ClusterTest {
     }
 
     private void surviveOutageAndCatchUp(DaemonProcess voter, long snapshotBytesMin) throws Exception {
-        Await.until("both survivors have a snapshot", 60, () -> mesh.running().stream()
-                .allMatch(daemon -> raft(daemon).getSnapshotIndex() > 0));
+        Await.until(
+                "both survivors have a snapshot",
+                60,
+                () -> mesh.running().stream().allMatch(daemon -> raft(daemon).getSnapshotIndex() > 0));
         for (int second = 0; second < OUTAGE_SECONDS; second++) {
             assertThat(mesh.running()).hasSize(2);
             Thread.sleep(1_000);

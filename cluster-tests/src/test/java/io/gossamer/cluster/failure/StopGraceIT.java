@@ -74,7 +74,10 @@ class StopGraceIT extends ClusterTest {
     }
 
     private void awaitStopped() {
-        Await.until("n3 is shown as stopped", 10, () -> List.of(n1, n2).stream()
-                .allMatch(other -> Witness.member(other, "n3").getState() == MemberState.STOPPED));
+        Await.until(
+                "n3 is shown as stopped",
+                10,
+                () -> List.of(n1, n2).stream()
+                        .allMatch(other -> Witness.member(other, "n3").getState() == MemberState.STOPPED));
     }
 }

@@ -126,8 +126,10 @@ class HistoryIT {
                                     .toEpochMilli()
                             >= KnownMonth.END);
         }
-        Await.until("all names are archived", WAIT_SECONDS, () -> !cli(n1, "availability " + MONTH)
-                .contains("(none)"));
+        Await.until(
+                "all names are archived",
+                WAIT_SECONDS,
+                () -> !cli(n1, "availability " + MONTH).contains("(none)"));
         Files.createDirectories(REPORTS);
     }
 
@@ -383,8 +385,10 @@ class HistoryIT {
 
     @Test
     void anyNodeShowsTheEventsOfAll() throws Exception {
-        Await.until("n1 shows a link between the others", WAIT_SECONDS, () -> cli(n1, "timeline --kind link.")
-                .contains("n2 → n3"));
+        Await.until(
+                "n1 shows a link between the others",
+                WAIT_SECONDS,
+                () -> cli(n1, "timeline --kind link.").contains("n2 → n3"));
         String query = "/api/v1/timeline?kind_prefix=link.&since=1d&until=";
         String until = Instant.now().minusSeconds(1).toString();
         JsonArray paged = new JsonArray();
@@ -410,19 +414,26 @@ class HistoryIT {
                         .readNBytes(5))
                 .asString(UTF_8)
                 .isEqualTo("%PDF-");
-        Await.until("the delivery is recorded", WAIT_SECONDS, () -> cli(n3, "timeline --kind report.sent")
-                .contains("Operations"));
+        Await.until(
+                "the delivery is recorded",
+                WAIT_SECONDS,
+                () -> cli(n3, "timeline --kind report.sent").contains("Operations"));
     }
 
     @Test
     @Order(Order.DEFAULT + 3)
     void deadHostIsReadFromVotersAndItsBackupGivesTheSameAnswers() throws Exception {
-        Await.until("a real alert is archived", WAIT_SECONDS, () -> cli(n3, "incidents --since 1h")
-                .contains("broken"));
+        Await.until(
+                "a real alert is archived",
+                WAIT_SECONDS,
+                () -> cli(n3, "incidents --since 1h").contains("broken"));
         String recent = "/api/v1/history?from=n3&to=n1";
-        Await.until("n1 holds a copy", WAIT_SECONDS, () -> !http(n1).json(recent + "&local_only=true")
-                .getAsJsonArray("points")
-                .isEmpty());
+        Await.until(
+                "n1 holds a copy",
+                WAIT_SECONDS,
+                () -> !http(n1).json(recent + "&local_only=true")
+                        .getAsJsonArray("points")
+                        .isEmpty());
         String month = recent + "&start=" + SINCE + "&end=" + UNTIL;
         JsonArray points = http(n1).json(month).getAsJsonArray("points");
         assertThat(points).hasSize(28 * 8);

@@ -81,14 +81,21 @@ class BacklogPagingIT {
                     "RabbitMQ starts", 90, () -> host.read("/mnt/output-5672").contains("Server startup complete"));
             host.start(7000, "/usr/bin/python3 /mnt/shop.py");
             host.start(7001, "/usr/bin/python3 /mnt/worker.py");
-            Await.until("110 s of messages", 200, () -> IsolatedHost.items(get(host, "calls"), "pairs").stream()
-                    .anyMatch(pair ->
-                            pair.has("messagesOut") && pair.get("messagesOut").getAsLong() >= 13_200));
+            Await.until(
+                    "110 s of messages",
+                    200,
+                    () -> IsolatedHost.items(get(host, "calls"), "pairs").stream()
+                            .anyMatch(pair -> pair.has("messagesOut")
+                                    && pair.get("messagesOut").getAsLong() >= 13_200));
             assertThat(firing(host)).isEmpty();
 
             host.write("/mnt/slow", "");
-            Await.until("a warning with a cause", 180, () -> firing(host).stream()
-                    .anyMatch(alert -> alert.get("summary").getAsString().contains("Redis")));
+            Await.until(
+                    "a warning with a cause",
+                    180,
+                    () -> firing(host).stream()
+                            .anyMatch(
+                                    alert -> alert.get("summary").getAsString().contains("Redis")));
 
             String commands = "cd /mnt; export GOSSAMER_CONFIG=/mnt/web.yaml; " + GOSSAMER;
             String shown = host.run(commands + "calls; " + GOSSAMER + "alerts") + get(host, "list-incidents");

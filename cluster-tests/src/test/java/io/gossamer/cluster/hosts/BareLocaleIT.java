@@ -22,8 +22,10 @@ class BareLocaleIT {
                 String logs = host.get("logs").toString();
                 return logs.contains("crème") && logs.contains("café") && logs.contains("plain");
             });
-            Await.until("the page about the full disk", 120, () -> host.summaries("firing").stream()
-                    .anyMatch(page -> page.contains("/mnt/büro")));
+            Await.until(
+                    "the page about the full disk",
+                    120,
+                    () -> host.summaries("firing").stream().anyMatch(page -> page.contains("/mnt/büro")));
         }
     }
 
@@ -38,8 +40,10 @@ class BareLocaleIT {
         /mnt/gossamer/bin/gossamer agent --name new --bind 127.0.0.1 --data-dir /mnt/new --join 127.0.0.1:7501 >/mnt/new.log 2>&1 </dev/null &
         """.formatted(released));
 
-            Await.until("a link between the two", 120, () -> host.read("/mnt/new.log")
-                    .contains("link.up"));
+            Await.until(
+                    "a link between the two",
+                    120,
+                    () -> host.read("/mnt/new.log").contains("link.up"));
         }
     }
 

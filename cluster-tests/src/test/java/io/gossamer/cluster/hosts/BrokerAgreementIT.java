@@ -115,9 +115,10 @@ class BrokerAgreementIT {
             List<CallReport> reports = host.awaitReports(2);
 
             assertThat(host.read("observer.log")).isEmpty();
-            assertThat(reports).noneMatch(CallReport::getIncomplete).noneMatch(report -> report.toByteString()
-                    .toString(ISO_8859_1)
-                    .contains("s3cret"));
+            assertThat(reports)
+                    .noneMatch(CallReport::getIncomplete)
+                    .noneMatch(
+                            report -> report.toByteString().toString(ISO_8859_1).contains("s3cret"));
             check(protocol, reports, output.toString());
         }
     }
@@ -134,10 +135,11 @@ class BrokerAgreementIT {
         estimated.put("calls", burst.getSucceeded() + burst.getUnknown());
         System.out.println(protocol + " in a burst: " + estimated + ", and its client " + tally(output, BURST));
         assertThat(burst.getFailuresList()).isEmpty();
-        tally(output, BURST).forEach((thing, count) -> assertThat(
-                        estimated.getOrDefault(thing, 0) + (thing.equals("DELIVER") ? burst.getUnknown() : 0))
-                .as(thing)
-                .isCloseTo(count, withinPercentage(burst.getMessagesEstimated() > 0 ? 5 : 0)));
+        tally(output, BURST)
+                .forEach((thing, count) -> assertThat(
+                                estimated.getOrDefault(thing, 0) + (thing.equals("DELIVER") ? burst.getUnknown() : 0))
+                        .as(thing)
+                        .isCloseTo(count, withinPercentage(burst.getMessagesEstimated() > 0 ? 5 : 0)));
         assertThat(tally(output, BURST).isEmpty()).isEqualTo(protocol.equals("mongodb"));
 
         CallCounts idle = counts(reports, IDLE);

@@ -51,8 +51,12 @@ class CallPagingIT {
             host.start(7000, "redis-cli -r 4000 -i 0.1 set order planted-secret");
             host.start(7001, "pgbench -h 127.0.0.1 -U app -n -c 4 -R 10 -T 400 -f /mnt/query.sql postgres");
             // A pair is judged once it has worked for a minute.
-            Await.until("700 calls", 200, () -> IsolatedHost.items(get(host, "calls"), "pairs").stream()
-                    .anyMatch(pair -> pair.has("calls") && pair.get("calls").getAsLong() >= 700));
+            Await.until(
+                    "700 calls",
+                    200,
+                    () -> IsolatedHost.items(get(host, "calls"), "pairs").stream()
+                            .anyMatch(pair ->
+                                    pair.has("calls") && pair.get("calls").getAsLong() >= 700));
             assertThat(incidents(host)).isEmpty();
 
             host.start(7002, "sh -c \"(echo 'begin; lock items;'; sleep 200) | psql -X -h 127.0.0.1 -U app postgres\"");
@@ -92,14 +96,21 @@ class CallPagingIT {
                             + "init --calls --config /mnt/web.yaml --data-dir /mnt/web --bind 127.0.0.1 --set api.authentication=false");
             String agent = host.start(0, GOSSAMER + "agent --config /mnt/web.yaml");
             host.start(7001, "pgbench -h 127.0.0.1 -U app -n -c 4 -R 10 -T 400 -f /mnt/query.sql postgres");
-            Await.until("800 calls", 200, () -> IsolatedHost.items(get(host, "calls"), "pairs").stream()
-                    .anyMatch(pair -> pair.has("calls") && pair.get("calls").getAsLong() >= 800));
+            Await.until(
+                    "800 calls",
+                    200,
+                    () -> IsolatedHost.items(get(host, "calls"), "pairs").stream()
+                            .anyMatch(pair ->
+                                    pair.has("calls") && pair.get("calls").getAsLong() >= 800));
             host.stop(agent);
 
             host.start(7002, "sh -c \"(echo 'begin; lock items;'; sleep 200) | psql -X -h 127.0.0.1 -U app postgres\"");
-            Await.until("all clients to wait", 30, () -> host.run(
-                            "psql -XAt -h 127.0.0.1 -U app postgres -c 'select count(*) from pg_locks where not granted'")
-                    .equals("4"));
+            Await.until(
+                    "all clients to wait",
+                    30,
+                    () -> host.run(
+                                    "psql -XAt -h 127.0.0.1 -U app postgres -c 'select count(*) from pg_locks where not granted'")
+                            .equals("4"));
             host.start(0, GOSSAMER + "agent --config /mnt/web.yaml");
 
             Await.until("an incident", 120, () -> incidents(host).toString().contains("get no answer"));

@@ -47,9 +47,10 @@ class CallsHelperIT {
     }
 
     private void awaitStatus(String field, String part) {
-        Await.until(field + " to say " + part, 60, () -> String.valueOf(
-                        get("status").get(field))
-                .contains(part));
+        Await.until(
+                field + " to say " + part,
+                60,
+                () -> String.valueOf(get("status").get(field)).contains(part));
     }
 
     private void awaitServers(String... names) {
@@ -86,8 +87,11 @@ class CallsHelperIT {
         agent = host.start(0, IsolatedHost.as(65_534) + AGENT);
         awaitStatus("problems", "needs the capability CAP_NET_RAW");
         awaitServers("Redis (uid 6380)");
-        Await.until("a warning that calls are not measured", 60, () -> host.summaries("firing").stream()
-                .anyMatch(page -> page.matches("host_blind: .*Calls are not measured.*CAP_NET_RAW.*")));
+        Await.until(
+                "a warning that calls are not measured",
+                60,
+                () -> host.summaries("firing").stream()
+                        .anyMatch(page -> page.matches("host_blind: .*Calls are not measured.*CAP_NET_RAW.*")));
         host.stop(agent);
 
         agent = host.start(0, WITH_CAPABILITY + AGENT);
@@ -97,14 +101,19 @@ class CallsHelperIT {
                 .endsWith("--exclude-ports 22,7401,7403,7404,7405 --budget 100 --parent " + agent + " 700");
         host.run("kill -9 " + helper);
         host.start(6380, "redis-cli -p 6380 -r 6000 -i 0.002 ping");
-        Await.until("another helper", 30, () -> !host.run("pgrep -f 'calls[.]helper[.]HelperMain' || echo " + helper)
-                .equals(helper));
+        Await.until(
+                "another helper",
+                30,
+                () -> !host.run("pgrep -f 'calls[.]helper[.]HelperMain' || echo " + helper)
+                        .equals(helper));
         awaitStatus("calls", "estimated from");
         assertThat(String.valueOf(get("status").get("problems"))).doesNotContain("Calls");
 
         host.run("kill -9 " + agent);
-        Await.until("the helper to end with its agent", 20, () -> host.run(PACKET_SOCKETS)
-                .isEmpty());
+        Await.until(
+                "the helper to end with its agent",
+                20,
+                () -> host.run(PACKET_SOCKETS).isEmpty());
     }
 
     @Test

@@ -78,9 +78,10 @@ class ClosedLogsIT {
         host.run("curl -s 127.0.0.1:8080/%1$s; echo %1$s | tee -a /var/log/httpd/error_log /var/log/haproxy.log"
                 .formatted(word));
         for (String service : SERVICES) {
-            Await.until(word + " from " + service, 40, () -> host.get("logs?service=" + service)
-                    .toString()
-                    .contains(word));
+            Await.until(
+                    word + " from " + service,
+                    40,
+                    () -> host.get("logs?service=" + service).toString().contains(word));
         }
     }
 

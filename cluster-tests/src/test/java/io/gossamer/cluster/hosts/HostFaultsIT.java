@@ -138,9 +138,12 @@ class HostFaultsIT {
         System.out.println(host.run("/mnt/gossamer/bin/gossamer programs --connections"));
         figuresAgreeWithOtherTools();
 
-        Await.until("the clients on the service map", 20, () -> host.get("dependencies")
-                .toString()
-                .contains("\"caller\":\"clients on db-1\",\"callee\":\"PostgreSQL on db-1\""));
+        Await.until(
+                "the clients on the service map",
+                20,
+                () -> host.get("dependencies")
+                        .toString()
+                        .contains("\"caller\":\"clients on db-1\",\"callee\":\"PostgreSQL on db-1\""));
 
         host.stop(retiring);
         host.stop(host.run("cat /mnt/nginx-80.pid"));
@@ -203,21 +206,28 @@ class HostFaultsIT {
         host.stop(daemon);
         host.startDaemon("db-1", 7401, CONFIG);
         host.start(2001, redis(6379));
-        Await.until("the recovered server's alert to resolve", 90, () -> host.summaries("resolved").stream()
-                .anyMatch(page -> page.contains("Redis (uid 2001)")));
+        Await.until(
+                "the recovered server's alert to resolve",
+                90,
+                () -> host.summaries("resolved").stream().anyMatch(page -> page.contains("Redis (uid 2001)")));
         assertThat(host.summaries("resolved"))
                 .noneMatch(page -> page.contains("memory") || page.contains("/mnt/db") || page.contains("frozen"));
         assertThat(host.pages("firing")).hasSize(6);
         assertThat(host.run("/mnt/gossamer/bin/gossamer programs forget :6382")).isEqualTo("Forgot 1 server on db-1.");
-        Await.until("the forgotten server's alert to resolve", 40, () -> host.summaries("resolved").stream()
-                .anyMatch(page -> page.contains("memory")));
+        Await.until(
+                "the forgotten server's alert to resolve",
+                40,
+                () -> host.summaries("resolved").stream().anyMatch(page -> page.contains("memory")));
     }
 
     private void figuresAgreeWithOtherTools() throws Exception {
         Map<Integer, Integer> backlogs = new TreeMap<>();
-        servers().values().forEach(program -> IsolatedHost.items(program, "listeners")
-                .forEach(listener -> backlogs.put(
-                        listener.get("port").getAsInt(), listener.get("backlog").getAsInt())));
+        servers()
+                .values()
+                .forEach(program -> IsolatedHost.items(program, "listeners")
+                        .forEach(listener -> backlogs.put(
+                                listener.get("port").getAsInt(),
+                                listener.get("backlog").getAsInt())));
         Map<Integer, Integer> bySs = new TreeMap<>();
         host.run("ss -Hltn")
                 .lines()
@@ -229,9 +239,10 @@ class HostFaultsIT {
         assertThat(database.get("pid").getAsString()).isEqualTo(host.run("head -n 1 /mnt/db/data/postmaster.pid"));
         assertThat(servers().get(80).get("pid").getAsString()).isEqualTo(host.run("cat /mnt/nginx-80.pid"));
 
-        Await.until("a sample with file systems", 30, () -> host.get("host-history?since=1m")
-                .toString()
-                .contains("/mnt/db"));
+        Await.until(
+                "a sample with file systems",
+                30,
+                () -> host.get("host-history?since=1m").toString().contains("/mnt/db"));
         List<JsonObject> samples = IsolatedHost.items(host.get("host-history?since=1m"), "samples");
         JsonObject sample = samples.get(samples.size() - 1);
         assertThat(sample.toString()).doesNotContain("/mnt/same");

@@ -46,8 +46,10 @@ class JobsIT {
             Thread.sleep(2_000);
             host.run("kill -9 " + first);
 
-            Await.until("the missed job's page", 60, () -> host.summaries("firing").stream()
-                    .anyMatch(page -> page.startsWith("job_missed")));
+            Await.until(
+                    "the missed job's page",
+                    60,
+                    () -> host.summaries("firing").stream().anyMatch(page -> page.startsWith("job_missed")));
             assertThat(host.attempt("/mnt/gossamer/bin/gossamer jobs").text())
                     .containsPattern("export +failed +- +n2")
                     .containsPattern("export +ok +- +n3");

@@ -115,9 +115,12 @@ class OutageSequenceIT {
 
             assertThat(host.run(GOSSAMER + "maintenance web --for 10m")).startsWith("web is in maintenance for 10m");
             host.run("kill -STOP " + redis);
-            Await.until("the muted outage", 100, () -> IsolatedHost.items(host.get("alerts"), "alerts").stream()
-                    .anyMatch(alert -> alert.toString().contains("frozen")
-                            && alert.get("silenced").getAsBoolean()));
+            Await.until(
+                    "the muted outage",
+                    100,
+                    () -> IsolatedHost.items(host.get("alerts"), "alerts").stream()
+                            .anyMatch(alert -> alert.toString().contains("frozen")
+                                    && alert.get("silenced").getAsBoolean()));
             assertThat(pages(host)).hasSize(1);
             host.run(GOSSAMER + "maintenance web --end");
             assertThat(summary(awaitPage(host, 2))).contains("frozen").doesNotContain("OOM");
@@ -170,8 +173,9 @@ class OutageSequenceIT {
             awaitPage(host, 2);
             assertThat(pages(host))
                     .map(OutageSequenceIT::summary)
-                    .satisfiesExactly(first -> assertThat(first).startsWith("Redis"), second -> assertThat(second)
-                            .startsWith("PostgreSQL"));
+                    .satisfiesExactly(
+                            first -> assertThat(first).startsWith("Redis"),
+                            second -> assertThat(second).startsWith("PostgreSQL"));
             host.run("kill -CONT " + redis);
             Await.until("the first to end", 130, () -> !host.pages("resolved").isEmpty());
             assertThat(summary(host.pages("resolved").get(0))).startsWith("Redis");

@@ -74,8 +74,11 @@ class PagingUpgradeIT {
                     .orElseThrow();
             assertThat(page.get("severity").getAsString()).isEqualTo("critical");
             assertThat(page.get("summary").getAsString()).contains("blog").doesNotContain("carts", "8081");
-            Await.until("the record of the decision", 30, () -> host.run(GOSSAMER + "alerts why blog")
-                    .contains("It is covered by " + page.get("alertId").getAsString()));
+            Await.until(
+                    "the record of the decision",
+                    30,
+                    () -> host.run(GOSSAMER + "alerts why blog")
+                            .contains("It is covered by " + page.get("alertId").getAsString()));
 
             host.start(2002, "python3 /mnt/carts.py 8081");
             host.start(2003, "python3 /mnt/posts.py 8082");

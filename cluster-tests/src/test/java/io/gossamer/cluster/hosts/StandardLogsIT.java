@@ -101,9 +101,12 @@ class StandardLogsIT {
     }
 
     private void awaitInPrograms(String text) {
-        Await.until(text, 40, () -> host.attempt("sleep 0.3; curl -s 127.0.0.1:7405/api/v1/programs")
-                .text()
-                .contains(text));
+        Await.until(
+                text,
+                40,
+                () -> host.attempt("sleep 0.3; curl -s 127.0.0.1:7405/api/v1/programs")
+                        .text()
+                        .contains(text));
     }
 
     private List<JsonObject> awaitLogs(String service, int count) throws IOException {

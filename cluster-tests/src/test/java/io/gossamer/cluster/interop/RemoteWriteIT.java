@@ -156,9 +156,10 @@ class RemoteWriteIT extends ClusterTest {
             });
             node.node().start();
 
-            Await.until("all samples", 90, () -> prometheus
-                    .query("sum(count_over_time(x_total[1h]))")
-                    .contains((double) load.acknowledged()));
+            Await.until(
+                    "all samples",
+                    90,
+                    () -> prometheus.query("sum(count_over_time(x_total[1h]))").contains((double) load.acknowledged()));
             assertThat(gateway.rejected()).isZero();
             assertThat(requests.get()).isGreaterThan(140);
             assertThat(gateway.connections() - connectionsBefore).isBetween(8, 32);
@@ -227,9 +228,10 @@ class RemoteWriteIT extends ClusterTest {
         // Five of these series are new. Two samples of each of the others are older than the backlog's last.
         stays.counters(1_000, 10, start + 7 * CounterLoad.INTERVAL_MILLIS + 1_000)
                 .send(4);
-        Await.until("the samples without a conflict", 30, () -> prometheus
-                .get(count)
-                .contains("\"130\""));
+        Await.until(
+                "the samples without a conflict",
+                30,
+                () -> prometheus.get(count).contains("\"130\""));
         assertThat(Cli.at(stays.node(), "status").text())
                 .contains(prometheus.port() + ": 10 samples were rejected", "out_of_order_time_window");
     }

@@ -37,11 +37,14 @@ class MeshPagingIT extends ClusterTest {
     /** A wiped host's former identity counts as a voter until it is replaced. */
     private void awaitAllVoting() {
         Await.until(
-                "every host votes", 300, () -> mesh.daemons().stream().allMatch(daemon -> List.of("leader", "follower")
-                        .contains(daemon.api()
-                                .raft(RaftRequest.getDefaultInstance())
-                                .getSummary()
-                                .getRole())));
+                "every host votes",
+                300,
+                () -> mesh.daemons().stream()
+                        .allMatch(daemon -> List.of("leader", "follower")
+                                .contains(daemon.api()
+                                        .raft(RaftRequest.getDefaultInstance())
+                                        .getSummary()
+                                        .getRole())));
         mesh.awaitVoters(3, 300);
     }
 

@@ -182,8 +182,10 @@ final class Browser implements AutoCloseable {
     }
 
     void awaitText(String selector, String words) {
-        Await.until(selector + " to say '" + words + "'", SECONDS_MAX, () -> text(selector)
-                .contains(words));
+        Await.until(
+                selector + " to say '" + words + "'",
+                SECONDS_MAX,
+                () -> text(selector).contains(words));
     }
 
     void await(String selector) {

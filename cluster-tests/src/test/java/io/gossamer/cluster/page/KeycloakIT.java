@@ -116,8 +116,10 @@ class KeycloakIT extends ClusterTest {
         DaemonProcess leader = node(status().getAsJsonObject("raft").getAsJsonObject("leader"));
         notifications.clear();
         leader.kill();
-        Await.until("a notification of " + leader, WAIT_SECONDS, () -> linkAbout(leader)
-                .isPresent());
+        Await.until(
+                "a notification of " + leader,
+                WAIT_SECONDS,
+                () -> linkAbout(leader).isPresent());
         String link = linkAbout(leader).orElseThrow();
         assertThat(link).startsWith(site + "/#/incident/");
 
@@ -126,10 +128,13 @@ class KeycloakIT extends ClusterTest {
         browser.click("#acknowledge");
         browser.click("dialog button[type=submit]");
         browser.awaitText("#acknowledged", "ada");
-        Await.until("the audit entry", WAIT_SECONDS, () -> at(nonVoter, "audit -o csv")
-                .text()
-                .lines()
-                .anyMatch(line -> line.contains("user:ada") && line.contains("acknowledge")));
+        Await.until(
+                "the audit entry",
+                WAIT_SECONDS,
+                () -> at(nonVoter, "audit -o csv")
+                        .text()
+                        .lines()
+                        .anyMatch(line -> line.contains("user:ada") && line.contains("acknowledge")));
     }
 
     private void signsInWithoutAQuorumAndWithANewKey() throws IOException {

@@ -55,9 +55,10 @@ class PatternsIT {
     void open() throws Exception {
         mesh = new MeshProcesses(ClusterTest.launcher(), Files.createTempDirectory("gossamer-test"));
         DaemonProcess daemon = mesh.add("n1", List.of(), Map.of()).start();
-        Await.until("it answers", 120, () -> daemon.api()
-                .status(StatusRequest.getDefaultInstance())
-                .hasNode());
+        Await.until(
+                "it answers",
+                120,
+                () -> daemon.api().status(StatusRequest.getDefaultInstance()).hasNode());
         browser = new Browser(daemon.port(4));
         browser.open("#/");
     }

@@ -70,9 +70,11 @@ class PromQlPageIT extends ClusterTest {
     private void check(String view) throws IOException {
         for (int width : new int[] {390, 1440}) {
             browser.size(width, 900);
-            Await.until(view + " fits the screen", 30, () -> browser.script(
-                            "return document.documentElement.scrollWidth <= innerWidth")
-                    .equals(true));
+            Await.until(
+                    view + " fits the screen",
+                    30,
+                    () -> browser.script("return document.documentElement.scrollWidth <= innerWidth")
+                            .equals(true));
             browser.screenshot(Path.of("target/page", "promql-" + width + "-" + view + ".png"));
         }
         assertThat(browser.violations()).as(view).isEmpty();

@@ -25,9 +25,10 @@ class RefusedPartIT extends ClusterTest {
     @Test
     void aRefusedPartKeepsOnlyItselfOld() throws Exception {
         DaemonProcess daemon = mesh.add("n1", List.of(), Map.of()).start();
-        Await.until("it answers", 300, () -> daemon.api()
-                .status(StatusRequest.getDefaultInstance())
-                .hasNode());
+        Await.until(
+                "it answers",
+                300,
+                () -> daemon.api().status(StatusRequest.getDefaultInstance()).hasNode());
         try (Browser browser = new Browser(daemon.port(4))) {
             browser.open("#/");
             browser.awaitText("#verdict", "1/1 alive");

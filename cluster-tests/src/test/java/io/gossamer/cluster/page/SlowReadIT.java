@@ -29,9 +29,10 @@ class SlowReadIT extends ClusterTest {
     @Test
     void aReadEndsWhenItsViewIsLeftAndIsRepeatedOnReturn() throws Exception {
         DaemonProcess daemon = mesh.add("n1", List.of(), Map.of()).start();
-        Await.until("it answers", 300, () -> daemon.api()
-                .status(StatusRequest.getDefaultInstance())
-                .hasNode());
+        Await.until(
+                "it answers",
+                300,
+                () -> daemon.api().status(StatusRequest.getDefaultInstance()).hasNode());
         try (Browser browser = new Browser(daemon.port(4))) {
             browser.onEachLoad(NEVER_ANSWER_COVERAGE);
             browser.open("#/");
@@ -50,7 +51,9 @@ class SlowReadIT extends ClusterTest {
 
     /** Waits for less than the 30 s after which the read would end by itself. */
     private static void awaitWaitingReads(Browser browser, long count) throws Exception {
-        Await.until(count + " waiting reads", 20, () -> browser.script("return window.waiting")
-                .equals(count));
+        Await.until(
+                count + " waiting reads",
+                20,
+                () -> browser.script("return window.waiting").equals(count));
     }
 }

@@ -83,10 +83,13 @@ class CommunityRulesIT extends ClusterTest {
         work = Files.createTempDirectory(Path.of("/tmp"), "gossamer-rules");
         Process database = startServers();
         startMonitors(directory);
-        Await.until("four scrapes of each", 60, () -> run("for api in " + prometheus + " " + gossamer.port(4)
-                        + "/prometheus; do promtool query instant"
-                        + " http://127.0.0.1:$api 'count(count_over_time(up{job!=\"gossamer\"}[1m]) > 3)'; done; true")
-                .matches("(?s).*=> 4 .*=> 4 .*"));
+        Await.until(
+                "four scrapes of each",
+                60,
+                () -> run("for api in " + prometheus + " " + gossamer.port(4)
+                                + "/prometheus; do promtool query instant"
+                                + " http://127.0.0.1:$api 'count(count_over_time(up{job!=\"gossamer\"}[1m]) > 3)'; done; true")
+                        .matches("(?s).*=> 4 .*=> 4 .*"));
         awaitSame("RedisMissingMaster!", "HostOomKillDetected!");
 
         // The host's faults are edits of the exporter's copy of /proc, so that they harm no other test.
@@ -131,8 +134,10 @@ class CommunityRulesIT extends ClusterTest {
                 + run("pg_config --bindir");
         run(postgresUser + "/initdb -N -U postgres -A trust -D pg");
         Process database = start(postgresUser + "/postgres -D pg -h 127.0.0.1 -k '' -p " + postgres);
-        Await.until("PostgreSQL", 30, () -> run("pg_isready -h 127.0.0.1 -p " + postgres + "; true")
-                .contains("accepting"));
+        Await.until(
+                "PostgreSQL",
+                30,
+                () -> run("pg_isready -h 127.0.0.1 -p " + postgres + "; true").contains("accepting"));
         start("prometheus-node-exporter --path.procfs=proc --no-collector.systemd --web.listen-address=127.0.0.1:"
                 + exporters);
         start("env DATA_SOURCE_NAME='postgresql://postgres@127.0.0.1:" + postgres + "/postgres?sslmode=disable'"

@@ -151,10 +151,12 @@ class SecureMeshIT {
                 "--storage.tsdb.path=" + directory.resolve("tsdb"),
                 "--web.listen-address=" + listen);
         try {
-            Await.until("a successful scrape", WAIT_SECONDS, () -> Command.run(
-                            Map.of(), WAIT_SECONDS, List.of("curl", "-s", listen + "/api/v1/targets"))
-                    .text()
-                    .contains("\"health\":\"up\""));
+            Await.until(
+                    "a successful scrape",
+                    WAIT_SECONDS,
+                    () -> Command.run(Map.of(), WAIT_SECONDS, List.of("curl", "-s", listen + "/api/v1/targets"))
+                            .text()
+                            .contains("\"health\":\"up\""));
         } finally {
             prometheus.destroyForcibly().waitFor();
         }
@@ -203,8 +205,10 @@ class SecureMeshIT {
             awaitInCapture(capture, "plaintext-before");
             String created = ok(n2, "token create captured --role admin");
             String trace = sendSpan("confidential-attribute");
-            Await.until("the span on another node", WAIT_SECONDS, () -> curl(n3, "/api/v2/trace/" + trace)
-                    .contains("confidential-attribute"));
+            Await.until(
+                    "the span on another node",
+                    WAIT_SECONDS,
+                    () -> curl(n3, "/api/v2/trace/" + trace).contains("confidential-attribute"));
             ok(
                     n2,
                     "target add http://user:canary-password@127.0.0.1:" + FreePorts.block()
@@ -263,9 +267,11 @@ class SecureMeshIT {
         assertThat(program("curl", "-sv", "--cacert", own + ".pem", url(n1, "/livez")))
                 .contains("CN=first");
         issue(n1, "renewed");
-        Await.until("the renewed certificate", WAIT_SECONDS, () -> program(
-                        "curl", "-sv", "--cacert", own + ".pem", url(n1, "/livez"))
-                .contains("CN=renewed"));
+        Await.until(
+                "the renewed certificate",
+                WAIT_SECONDS,
+                () -> program("curl", "-sv", "--cacert", own + ".pem", url(n1, "/livez"))
+                        .contains("CN=renewed"));
         mesh.daemons().forEach(Cli::awaitWrite);
     }
 

@@ -164,8 +164,10 @@ class StoredDataIT {
 
     /** The release had delivered these pages to one webhook, and had failed to reach the other. */
     private void assertQueuedPagesAreSent() throws IOException {
-        Await.until("the queued pages", WAIT_SECONDS, () -> Stream.of("closed-in-snapshot", "closed-in-tail")
-                .allMatch(host.read("/mnt/late")::contains));
+        Await.until(
+                "the queued pages",
+                WAIT_SECONDS,
+                () -> Stream.of("closed-in-snapshot", "closed-in-tail").allMatch(host.read("/mnt/late")::contains));
         assertThat(host.read("/mnt/pages").lines().filter(page -> page.contains("\"target_down\"")))
                 .noneMatch(page -> page.contains("closed-in-"));
     }
@@ -224,9 +226,10 @@ class StoredDataIT {
     private void assertQueuedSamplesAreSent() {
         String url = "http://127.0.0.1:9090/api/v1/query?query=sum(count_over_time(stock%5B1h%5D))&time="
                 + Instant.now().plus(clockOffset).getEpochSecond();
-        Await.until("the queued samples", WAIT_SECONDS, () -> mesh.get(url)
-                .toString()
-                .contains("\"12\""));
+        Await.until(
+                "the queued samples",
+                WAIT_SECONDS,
+                () -> mesh.get(url).toString().contains("\"12\""));
     }
 
     private void assertDeletionStillApplies(Answers answers) throws IOException {

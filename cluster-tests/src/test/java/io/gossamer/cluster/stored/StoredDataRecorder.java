@@ -65,8 +65,10 @@ class StoredDataRecorder {
             if (release >= 5) {
                 adoptFourthNode();
             }
-            Await.until("the last minute is rolled up", WAIT_SECONDS, () -> Instant.now()
-                    .isAfter(end.plusSeconds(25)));
+            Await.until(
+                    "the last minute is rolled up",
+                    WAIT_SECONDS,
+                    () -> Instant.now().isAfter(end.plusSeconds(25)));
             backUp();
             List<Answer> whole = ask(Questions.ofWholeMesh(release, sent, end));
             mesh.stop("KILL", 3);
@@ -167,8 +169,10 @@ class StoredDataRecorder {
             mesh.post(1, "/api/v1/jobs/backup-" + name + "/3?every=1h", "");
             mesh.cli(1, "changes add --service " + name + " --to 1.1.0");
         }
-        Await.until("the page about closed-" + name, WAIT_SECONDS, () -> host.read("/mnt/pages")
-                .contains("closed-" + name));
+        Await.until(
+                "the page about closed-" + name,
+                WAIT_SECONDS,
+                () -> host.read("/mnt/pages").contains("closed-" + name));
     }
 
     private void fillRaftLogUntilSnapshot() throws IOException {
@@ -240,8 +244,10 @@ class StoredDataRecorder {
     private void handleAlerts() throws IOException {
         mesh.cli(1, "target add tcp://127.0.0.1:9 --every 1s --name ended");
         mesh.await(1, "/api/v1/alerts", "ended");
-        Await.until("the page about ended", WAIT_SECONDS, () -> host.read("/mnt/pages")
-                .contains("ended"));
+        Await.until(
+                "the page about ended",
+                WAIT_SECONDS,
+                () -> host.read("/mnt/pages").contains("ended"));
         mesh.cli(1, "target rm ended");
         String id = pageAbout("closed-in-snapshot").get("alertId").getAsString();
         mesh.cli(1, "alerts ack " + id + " --comment looking");
@@ -259,13 +265,17 @@ class StoredDataRecorder {
         mesh.cli(1, "target add http://127.0.0.1:8080/ --name home --every 1s");
         mesh.await(1, "/api/v1/programs", "nginx");
         host.run("kill -STOP " + site);
-        Await.until("the page about nginx", WAIT_SECONDS, () -> host.read("/mnt/pages")
-                .contains("nginx"));
+        Await.until(
+                "the page about nginx",
+                WAIT_SECONDS,
+                () -> host.read("/mnt/pages").contains("nginx"));
         String id = pageAbout("nginx").get("alertId").getAsString();
         mesh.cli(1, "alerts note " + id + " restarting");
         Instant end = Instant.now().plusSeconds(21);
-        Await.until("the end of the exported range", WAIT_SECONDS, () -> Instant.now()
-                .isAfter(end));
+        Await.until(
+                "the end of the exported range",
+                WAIT_SECONDS,
+                () -> Instant.now().isAfter(end));
         mesh.cli(1, "alerts export " + id + " --before 30s --after 20s --out export");
         return id;
     }

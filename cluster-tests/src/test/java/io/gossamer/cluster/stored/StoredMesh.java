@@ -104,9 +104,10 @@ final class StoredMesh implements AutoCloseable {
     }
 
     void await(int node, String path, String text) {
-        Await.until(text + " in " + path + " of n" + node, WAIT_SECONDS, () -> get(url(node, path))
-                .toString()
-                .contains(text));
+        Await.until(
+                text + " in " + path + " of n" + node,
+                WAIT_SECONDS,
+                () -> get(url(node, path)).toString().contains(text));
     }
 
     String post(int node, String path, String json) throws IOException {

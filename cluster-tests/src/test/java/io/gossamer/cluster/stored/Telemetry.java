@@ -46,14 +46,19 @@ final class Telemetry {
     }
 
     private static String traces(String service, int first, int count, IntFunction<String> fields) {
-        String spans = join(first, count, n -> "{\"spanId\":\"%016x\",\"name\":\"buy\",\"kind\":2,%s}"
-                .formatted(n + 1, fields.apply(n)));
+        String spans = join(
+                first,
+                count,
+                n -> "{\"spanId\":\"%016x\",\"name\":\"buy\",\"kind\":2,%s}".formatted(n + 1, fields.apply(n)));
         return "{\"resourceSpans\":[{%s,\"scopeSpans\":[{\"spans\":[%s]}]}]}".formatted(resource(service), spans);
     }
 
     static String logs(String words, int count, Instant start) {
-        String records = join(0, count, n -> "{\"timeUnixNano\":\"%d\",\"body\":{\"stringValue\":\"%s-%d\"}}"
-                .formatted(nanos(start.plusMillis(n)), words, n));
+        String records = join(
+                0,
+                count,
+                n -> "{\"timeUnixNano\":\"%d\",\"body\":{\"stringValue\":\"%s-%d\"}}"
+                        .formatted(nanos(start.plusMillis(n)), words, n));
         return "{\"resourceLogs\":[{%s,\"scopeLogs\":[{\"logRecords\":[%s]}]}]}".formatted(resource("shop"), records);
     }
 
@@ -70,8 +75,8 @@ final class Telemetry {
 
     /** Three points of the gauge {@code stock}, a minute apart. */
     static String stock(int shelf, Instant start) {
-        return metrics("{\"name\":\"stock\",\"gauge\":{\"dataPoints\":[%s]}}"
-                .formatted(join(0, 3, n -> """
+        return metrics("{\"name\":\"stock\",\"gauge\":{\"dataPoints\":[%s]}}".formatted(join(0, 3, n ->
+                """
                 {"timeUnixNano":"%d","asDouble":%d,"attributes":[{"key":"shelf","value":{"stringValue":"s%d"}}]}""".formatted(nanos(start.plusSeconds(60L * n)), 4_200 + n, shelf))));
     }
 

@@ -92,9 +92,12 @@ final class ProbeFixture implements AutoCloseable {
                 servers.write("proxy.conf", "Listen 127.0.0.1\nPort " + httpProxy + "\nTimeout 60\nBasicAuth u pw\n"));
         servers.start(
                 socksProxy, "microsocks", "-i", "127.0.0.1", "-p", String.valueOf(socksProxy), "-u", "u", "-P", "pw");
-        Await.until("the daemon probes", 120, () -> probe(scripted.replying("HTTP/1.1 204 \r\n\r\n"), "")
-                .getError()
-                .isEmpty());
+        Await.until(
+                "the daemon probes",
+                120,
+                () -> probe(scripted.replying("HTTP/1.1 204 \r\n\r\n"), "")
+                        .getError()
+                        .isEmpty());
     }
 
     private void makeCertificates() throws IOException {

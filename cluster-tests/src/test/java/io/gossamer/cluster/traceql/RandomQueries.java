@@ -56,11 +56,13 @@ final class RandomQueries {
         int choice = random.nextInt(9);
         Field scope = choice < 7
                 ? scopes.get(Math.max(0, choice - 2))
-                : new Field("", span -> scopes.stream()
-                        .map(each -> each.read.apply(span))
-                        .filter(Objects::nonNull)
-                        .findFirst()
-                        .orElse(null));
+                : new Field(
+                        "",
+                        span -> scopes.stream()
+                                .map(each -> each.read.apply(span))
+                                .filter(Objects::nonNull)
+                                .findFirst()
+                                .orElse(null));
         return new Field(scope.text + "." + (key.contains(" ") ? literal(key) : key), scope.read);
     }
 
@@ -223,17 +225,21 @@ final class RandomQueries {
             case 18 -> compareText(new Field("span:node", span -> span.node), ModelSpan.NODES);
             case 19 ->
                 compareNumber(
-                        new Field("span:childCount", span -> span.trace.stream()
-                                .filter(other -> span.equals(other.parent))
-                                .count()),
+                        new Field(
+                                "span:childCount",
+                                span -> span.trace.stream()
+                                        .filter(other -> span.equals(other.parent))
+                                        .count()),
                         "",
                         1,
                         3);
             default ->
                 compareNumber(
-                        new Field("(nestedSetRight - nestedSetLeft - 1) / 2", span -> span.trace.stream()
-                                .filter(other -> other.descendsFrom(span))
-                                .count()),
+                        new Field(
+                                "(nestedSetRight - nestedSetLeft - 1) / 2",
+                                span -> span.trace.stream()
+                                        .filter(other -> other.descendsFrom(span))
+                                        .count()),
                         "",
                         1,
                         4);
@@ -331,36 +337,38 @@ final class RandomQueries {
             search = withStage(search);
         }
         Search all = search;
-        return new Search(all.text, spans -> all.sets.apply(spans).stream()
-                .filter(set -> !set.isEmpty())
-                .toList());
+        return new Search(
+                all.text,
+                spans -> all.sets.apply(spans).stream()
+                        .filter(set -> !set.isEmpty())
+                        .toList());
     }
 
     private Search withStage(Search before) {
         Field key = groupField();
         Selector selector = selector(1);
-        Search stage =
-                switch (random.nextInt(6)) {
-                    case 0 ->
-                        new Search(
-                                "by(" + key.text + ")",
-                                spans -> new ArrayList<>(spans.stream()
-                                        .flatMap(span -> groups(key.read.apply(span)).stream()
-                                                .map(group -> Map.entry(group, span)))
-                                        .collect(Collectors.groupingBy(
-                                                Map.Entry::getKey,
-                                                Collectors.mapping(Map.Entry::getValue, Collectors.toSet())))
-                                        .values()));
-                    case 1 -> new Search(selector.text, spans -> List.of(selector.select.apply(spans)));
-                    case 2 -> new Search("select(" + attribute().text + ", name)", List::of);
-                    default -> aggregate();
-                };
+        Search stage = switch (random.nextInt(6)) {
+            case 0 ->
+                new Search(
+                        "by(" + key.text + ")",
+                        spans -> new ArrayList<>(spans.stream()
+                                .flatMap(span ->
+                                        groups(key.read.apply(span)).stream().map(group -> Map.entry(group, span)))
+                                .collect(Collectors.groupingBy(
+                                        Map.Entry::getKey, Collectors.mapping(Map.Entry::getValue, Collectors.toSet())))
+                                .values()));
+            case 1 -> new Search(selector.text, spans -> List.of(selector.select.apply(spans)));
+            case 2 -> new Search("select(" + attribute().text + ", name)", List::of);
+            default -> aggregate();
+        };
         if (random.nextInt(10) == 0) {
             return new Search(before.text + " | coalesce()", spans -> List.of(union(before.sets.apply(spans))));
         }
-        return new Search(before.text + " | " + stage.text, spans -> before.sets.apply(spans).stream()
-                .flatMap(set -> stage.sets.apply(set).stream())
-                .toList());
+        return new Search(
+                before.text + " | " + stage.text,
+                spans -> before.sets.apply(spans).stream()
+                        .flatMap(set -> stage.sets.apply(set).stream())
+                        .toList());
     }
 
     private Search aggregate() {

@@ -163,8 +163,9 @@ final class ResultCheck implements Shards, AutoCloseable {
             for (TraceQlMatch match : page.getTracesList()) {
                 found.add(describe(
                         Long.parseLong(match.getSummary().getTraceId(), 16),
-                        match.getSpanSetsList().stream().map(set -> set.getSpansList().stream()
-                                .map(span -> Long.parseLong(span.getSpanId(), 16)))));
+                        match.getSpanSetsList().stream()
+                                .map(set -> set.getSpansList().stream()
+                                        .map(span -> Long.parseLong(span.getSpanId(), 16)))));
             }
             request.setPageToken(page.getNextPageToken());
         } while (!request.getPageToken().isEmpty());
@@ -214,16 +215,13 @@ final class ResultCheck implements Shards, AutoCloseable {
                 long start = Timestamps.toNanos(point.getTime());
                 List<ModelSpan> spans = Objects.requireNonNullElse(groups.remove(labels + " " + start), List.of());
                 double[] values = RandomQueries.numbers(spans, field);
-                double expected =
-                        switch (function) {
-                            case "rate" -> values.length * 1e9 / (Math.min(to, start + step) - Math.max(from, start));
-                            case "count", "histogram" -> values.length;
-                            case "quantile" -> values[(int) Math.ceil(0.75 * values.length) - 1] / unit;
-                            default ->
-                                RandomQueries.reduce(
-                                                function, Arrays.stream(values).summaryStatistics())
-                                        / unit;
-                        };
+                double expected = switch (function) {
+                    case "rate" -> values.length * 1e9 / (Math.min(to, start + step) - Math.max(from, start));
+                    case "count", "histogram" -> values.length;
+                    case "quantile" -> values[(int) Math.ceil(0.75 * values.length) - 1] / unit;
+                    default ->
+                        RandomQueries.reduce(function, Arrays.stream(values).summaryStatistics()) / unit;
+                };
                 assertThat(point.getValue())
                         .as("%s %s", metric, labels)
                         .isCloseTo(

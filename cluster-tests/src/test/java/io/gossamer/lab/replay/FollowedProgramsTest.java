@@ -217,8 +217,9 @@ class FollowedProgramsTest {
         for (int id = 11; id < 14; id++) {
             assertThat(job(held, id, "received", 100)).isEmpty();
         }
-        assertThat(host.run(600)).hasSize(pages).allSatisfy(page -> assertThat(page.getSummary())
-                .contains("celery finishes no jobs", "orders.export"));
+        assertThat(host.run(600))
+                .hasSize(pages)
+                .allSatisfy(page -> assertThat(page.getSummary()).contains("celery finishes no jobs", "orders.export"));
     }
 
     private List<AlertRecord> job(String task, int id, String event, int thenSeconds) throws Exception {

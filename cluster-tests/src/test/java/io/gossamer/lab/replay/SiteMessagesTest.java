@@ -95,8 +95,9 @@ class SiteMessagesTest {
 
         assertThat(sites.run(45)).singleElement().satisfies(update -> {
             assertThat(update.getId()).isEqualTo(incident);
-            assertThat(update.getLateFailuresList()).last().satisfies(late -> assertThat(late.getText())
-                    .endsWith("% of requests to blog fail"));
+            assertThat(update.getLateFailuresList())
+                    .last()
+                    .satisfies(late -> assertThat(late.getText()).endsWith("% of requests to blog fail"));
         });
         assertThat(sites.run(600)).isEmpty();
     }
@@ -172,8 +173,9 @@ class SiteMessagesTest {
                 .extracting(AlertRecord::getId)
                 .containsOnly(sent.get(0).getId());
         assertThat(sent.get(0).getCause().toString()).contains("of requests to blog fail", "of requests to shop fail");
-        assertThat(sent.get(1).getLateFailuresList()).last().satisfies(late -> assertThat(late.getText())
-                .endsWith("wiki fail"));
+        assertThat(sent.get(1).getLateFailuresList())
+                .last()
+                .satisfies(late -> assertThat(late.getText()).endsWith("wiki fail"));
     }
 
     @Test
@@ -187,9 +189,11 @@ class SiteMessagesTest {
         sites.run(60);
         sites.error = "";
         home.failedShare = 0;
-        assertThat(sites.run(100)).singleElement().satisfies(page -> assertThat(page.getSummary())
-                .contains("blog failed; cause unclear")
-                .doesNotContain(ERROR));
+        assertThat(sites.run(100))
+                .singleElement()
+                .satisfies(page -> assertThat(page.getSummary())
+                        .contains("blog failed; cause unclear")
+                        .doesNotContain(ERROR));
         assertThat(sites.resolved()).containsExactly(first);
     }
 }

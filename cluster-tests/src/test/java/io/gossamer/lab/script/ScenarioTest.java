@@ -107,8 +107,9 @@ class ScenarioTest {
                 all.add(Scenario.parse(file.getFileName().toString().replace(".lab", ""), Files.readString(file)));
             }
         }
-        assertThat(all).hasSizeGreaterThan(30).allMatch(scenario -> !scenario.title()
-                .isEmpty());
+        assertThat(all)
+                .hasSizeGreaterThan(30)
+                .allMatch(scenario -> !scenario.title().isEmpty());
         assertThat(all.stream().filter(scenario -> scenario.extent() == Scenario.Extent.QUICK))
                 .extracting(Scenario::name)
                 .containsExactlyInAnyOrder(

@@ -32,12 +32,11 @@ final class PackedClasses {
     }
 
     private static long bits(PathClass one) {
-        long fate =
-                switch (one.fate()) {
-                    case ARRIVES, KEPT, REMARKED -> ARRIVES;
-                    case LOST -> LOST;
-                    case REMARKED_LATELY -> REMARKED_LATELY;
-                };
+        long fate = switch (one.fate()) {
+            case ARRIVES, KEPT, REMARKED -> ARRIVES;
+            case LOST -> LOST;
+            case REMARKED_LATELY -> REMARKED_LATELY;
+        };
         return fate << FATE_SHIFT | one.dscp();
     }
 

@@ -157,13 +157,12 @@ final class PackedSummary {
     }
 
     static long flags(LinkSummary summary) {
-        long state =
-                switch (summary.state()) {
-                    case UNKNOWN -> 0;
-                    case UP -> 1;
-                    case DEGRADED -> 2;
-                    case DOWN -> 3;
-                };
+        long state = switch (summary.state()) {
+            case UNKNOWN -> 0;
+            case UP -> 1;
+            case DEGRADED -> 2;
+            case DOWN -> 3;
+        };
         return state
                 | (summary.selfImpaired() ? 4 : 0)
                 | (summary.kernelStamps() ? 8 : 0)

@@ -261,8 +261,9 @@ public final class AnalysisModule implements NodeModule {
             return;
         }
         secondsSinceTrace = 0;
-        analyzer.survey().next(context.clock().monotonicNanos()).ifPresent(request -> view.member(request.peer())
-                .ifPresent(peer -> trace(peer, request)));
+        analyzer.survey()
+                .next(context.clock().monotonicNanos())
+                .ifPresent(request -> view.member(request.peer()).ifPresent(peer -> trace(peer, request)));
     }
 
     private void trace(Member peer, RouteSurvey.Request request) {

@@ -122,10 +122,12 @@ public final class NodeAnalyzer {
     private TrackedSeries series(NodeId id, boolean target) {
         TrackedSeries series = active.get(id);
         if (series == null) {
-            SavedSeries saved = Objects.requireNonNullElseGet(dormant.remove(id), () -> SavedSeries.newBuilder()
-                    .setId(ByteString.copyFrom(id.bytes()))
-                    .setIsTarget(target)
-                    .build());
+            SavedSeries saved = Objects.requireNonNullElseGet(
+                    dormant.remove(id),
+                    () -> SavedSeries.newBuilder()
+                            .setId(ByteString.copyFrom(id.bytes()))
+                            .setIsTarget(target)
+                            .build());
             series = new TrackedSeries(
                     saved,
                     settings,
@@ -146,8 +148,9 @@ public final class NodeAnalyzer {
                 return false;
             }
             if (dormant.size() >= DORMANT_MAX) {
-                dormant.remove(Collections.min(dormant.entrySet(), Comparator.comparingLong(old -> old.getValue()
-                                .getLastUnixMillis()))
+                dormant.remove(Collections.min(
+                                dormant.entrySet(),
+                                Comparator.comparingLong(old -> old.getValue().getLastUnixMillis()))
                         .getKey());
             }
             dormant.put(entry.getKey(), entry.getValue().save());

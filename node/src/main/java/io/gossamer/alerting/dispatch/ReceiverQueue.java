@@ -206,9 +206,10 @@ final class ReceiverQueue {
         entries.stream()
                 .collect(Collectors.groupingBy(OutboxEntry::groupKey, LinkedHashMap::new, Collectors.toList()))
                 .forEach((key, members) -> {
-                    OutboxEntry newest = Collections.max(members, Comparator.comparingLong(entry -> entry.firing()
-                            .getQueuedAt()
-                            .getStateNanos()));
+                    OutboxEntry newest = Collections.max(
+                            members,
+                            Comparator.comparingLong(
+                                    entry -> entry.firing().getQueuedAt().getStateNanos()));
                     GroupPlan plan = GroupPlan.of(
                             key,
                             members,

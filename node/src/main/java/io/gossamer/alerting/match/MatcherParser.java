@@ -45,13 +45,12 @@ final class MatcherParser {
         }
         position = head.end();
         String name = head.group(1);
-        Operator operator =
-                switch (head.group(2)) {
-                    case "=~" -> Operator.MATCHES;
-                    case "!~" -> Operator.NOT_MATCHES;
-                    case "!=" -> Operator.NOT_EQUAL;
-                    default -> Operator.EQUAL;
-                };
+        Operator operator = switch (head.group(2)) {
+            case "=~" -> Operator.MATCHES;
+            case "!~" -> Operator.NOT_MATCHES;
+            case "!=" -> Operator.NOT_EQUAL;
+            default -> Operator.EQUAL;
+        };
         if (text.startsWith("\"", position) || text.startsWith("'", position)) {
             return List.of(new LabelMatcher(name, operator, quoted()));
         }

@@ -93,9 +93,10 @@ public final class Paging {
             return new Outcome.Send();
         }
         // An alert that has gone out has waited already, and its escalation must not wait again.
-        Optional<Relation.Awaits> awaited = context.awaited(alert).filter(any -> alert.getNotificationsList().stream()
-                .noneMatch(message -> !message.getReceiver().equals(LOG)
-                        && Severities.isAtLeast(message.getSeverity(), alert.getSeverity())));
+        Optional<Relation.Awaits> awaited = context.awaited(alert)
+                .filter(any -> alert.getNotificationsList().stream()
+                        .noneMatch(message -> !message.getReceiver().equals(LOG)
+                                && Severities.isAtLeast(message.getSeverity(), alert.getSeverity())));
         if (awaited.isPresent()) {
             return new Outcome.Held(deadline, awaited.get().what(), Optional.empty());
         }

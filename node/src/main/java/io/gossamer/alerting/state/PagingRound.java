@@ -223,8 +223,9 @@ final class PagingRound implements Paging.Context {
         boolean expected = waiting
                 && !incidents.view().open().containsKey(alert.getId())
                 && !alert.getRule().equals(CausePlan.RULE);
-        return entry(alert.getId()).awaited().or(() -> Optional.of(NEXT_EVALUATION)
-                .filter(next -> expected));
+        return entry(alert.getId())
+                .awaited()
+                .or(() -> Optional.of(NEXT_EVALUATION).filter(next -> expected));
     }
 
     @Override

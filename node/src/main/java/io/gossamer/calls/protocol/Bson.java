@@ -41,19 +41,18 @@ final class Bson {
         int value = value(data, element);
         int length = int32(data, value);
         boolean sized = length >= 0 && length < data.captured();
-        int size =
-                switch (data.u8(element)) {
-                    case DOUBLE, 9, 17, INT64 -> 8;
-                    case 2, 13, 14 -> sized ? 4 + length : -1;
-                    case 3, 4 -> sized ? length : -1;
-                    case 5 -> sized ? 5 + length : -1;
-                    case 6, 10 -> 0;
-                    case 7 -> 12;
-                    case BOOLEAN -> 1;
-                    case INT32 -> 4;
-                    case 19 -> 16;
-                    default -> -1;
-                };
+        int size = switch (data.u8(element)) {
+            case DOUBLE, 9, 17, INT64 -> 8;
+            case 2, 13, 14 -> sized ? 4 + length : -1;
+            case 3, 4 -> sized ? length : -1;
+            case 5 -> sized ? 5 + length : -1;
+            case 6, 10 -> 0;
+            case 7 -> 12;
+            case BOOLEAN -> 1;
+            case INT32 -> 4;
+            case 19 -> 16;
+            default -> -1;
+        };
         return size < 0 ? -1 : orNone(data, value + size);
     }
 

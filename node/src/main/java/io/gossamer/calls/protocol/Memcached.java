@@ -33,12 +33,11 @@ final class Memcached extends MessageRecogniser {
         int end = Lines.end(data, 0);
         String command = command(data, 0);
         // Other servers have commands such as `delete` and `stats` too.
-        boolean found =
-                switch (command) {
-                    case "GET", "GETS", "GAT", "GATS", "MG" ->
-                        data.u8(command.length()) == ' ' && isText(data, 0, end < 0 ? data.captured() : end);
-                    default -> end > 0 && valueBytes(command, data, 0, end) >= 0;
-                };
+        boolean found = switch (command) {
+            case "GET", "GETS", "GAT", "GATS", "MG" ->
+                data.u8(command.length()) == ' ' && isText(data, 0, end < 0 ? data.captured() : end);
+            default -> end > 0 && valueBytes(command, data, 0, end) >= 0;
+        };
         return found ? new Memcached() : null;
     }
 

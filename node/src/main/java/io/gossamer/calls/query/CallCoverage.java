@@ -29,9 +29,10 @@ final class CallCoverage {
         List<LocalCallsReply> nodes = replies.replies();
         QueryCoverage.Builder coverage = QueryCoverage.newBuilder()
                 .setAsked(nodes.size() + replies.unreached().size());
-        replies.unreached().forEach(each -> coverage.addMissingBuilder()
-                .setNode(each.getNode().getName())
-                .setReason(each.getReason()));
+        replies.unreached()
+                .forEach(each -> coverage.addMissingBuilder()
+                        .setNode(each.getNode().getName())
+                        .setReason(each.getReason()));
 
         Predicate<LocalCallsReply> off =
                 node -> node.getStepsCount() == 0 && !node.getObserving() && !node.getBesideAgent();

@@ -47,8 +47,10 @@ final class MapCalls implements MeasuredCalls {
         this.replies = replies;
         this.stepped = stepped;
         this.ask = ask;
-        replies.replies().forEach(node -> node.getStepsList()
-                .forEach(step -> observedSeconds.merge(node.getNode(), step.getObservedSeconds(), Double::sum)));
+        replies.replies()
+                .forEach(node -> node.getStepsList()
+                        .forEach(
+                                step -> observedSeconds.merge(node.getNode(), step.getObservedSeconds(), Double::sum)));
         for (LocalCallsReply node : replies.replies()) {
             for (LocalCallsReply.Step step : node.getStepsList()) {
                 step.getPairsList().forEach(pair -> add(node, step, pair));
@@ -113,7 +115,8 @@ final class MapCalls implements MeasuredCalls {
                             part.node(), part.step(), part.pair(), part.step().getObservedSeconds()));
             if (!pair.callerNode().isEmpty() && !pair.calleeNode().isEmpty()) {
                 ServiceDependencyLink.Builder link = links.computeIfAbsent(
-                        List.of(pair.callerNode(), pair.calleeNode()), ends -> ServiceDependencyLink.newBuilder()
+                        List.of(pair.callerNode(), pair.calleeNode()),
+                        ends -> ServiceDependencyLink.newBuilder()
                                 .setFrom(ends.get(0))
                                 .setTo(ends.get(1)));
                 link.setCalls(link.getCalls() + calls(pair)).setErrors(link.getErrors() + failed(pair));
@@ -183,12 +186,14 @@ final class MapCalls implements MeasuredCalls {
             }
             reply.addSeries(point);
         });
-        total.sum.commonestErrors().forEach(error -> reply.addErrorsBuilder()
-                .setOutcome(error.getOutcome())
-                .setCode(error.getCode())
-                .setText(error.getText())
-                .setOperation(error.getOperation())
-                .setCount(error.getCount()));
+        total.sum
+                .commonestErrors()
+                .forEach(error -> reply.addErrorsBuilder()
+                        .setOutcome(error.getOutcome())
+                        .setCode(error.getCode())
+                        .setText(error.getText())
+                        .setOperation(error.getOperation())
+                        .setCount(error.getCount()));
         return reply;
     }
 

@@ -52,8 +52,9 @@ final class RecentCalls {
         }
         seconds += window.seconds();
         accuracy = Accuracies.worse(accuracy, window.accuracy());
-        window.rows().forEach(row -> pairs.computeIfAbsent(row.pair(), first -> new CallSum())
-                .add(row.counts()));
+        window.rows()
+                .forEach(row -> pairs.computeIfAbsent(row.pair(), first -> new CallSum())
+                        .add(row.counts()));
     }
 
     private Step present() {

@@ -85,8 +85,9 @@ final class Selection {
         if (request.getCalleesOnly()) {
             return sums.clearErrors();
         }
-        sums.getErrorsBuilderList().forEach(error -> error.setText(mask.apply(error.getText()))
-                .setOperation(mask.apply(error.getOperation())));
+        sums.getErrorsBuilderList()
+                .forEach(error ->
+                        error.setText(mask.apply(error.getText())).setOperation(mask.apply(error.getOperation())));
         return sums;
     }
 }

@@ -54,10 +54,12 @@ final class ServerRows {
         List<LocalCallsReply> named = new ArrayList<>();
         for (LocalCallsReply node : replies.replies()) {
             LocalCallsReply.Builder copy = node.toBuilder();
-            copy.getStepsBuilderList().forEach(step -> step.getPairsBuilderList()
-                    .forEach(pair -> programs.resolveCallee(node.getNode(), pair.getCallee(), pair.getCalleeNode())
-                            .ifPresent(
-                                    server -> pair.setCallee(server.getName()).setCalleeNode(server.getNode()))));
+            copy.getStepsBuilderList()
+                    .forEach(step -> step.getPairsBuilderList()
+                            .forEach(pair -> programs.resolveCallee(
+                                            node.getNode(), pair.getCallee(), pair.getCalleeNode())
+                                    .ifPresent(server ->
+                                            pair.setCallee(server.getName()).setCalleeNode(server.getNode()))));
             named.add(copy.build());
         }
         return new ServerRows(new HostQuery.Replies<>(named, replies.unreached()));
@@ -123,8 +125,9 @@ final class ServerRows {
         }
         MeshSum total = new MeshSum();
         Map<Long, MeshSum> steps = new TreeMap<>();
-        replies.replies().forEach(node -> node.getStepsList()
-                .forEach(step -> steps.putIfAbsent(step.getStartMillis(), new MeshSum())));
+        replies.replies()
+                .forEach(node ->
+                        node.getStepsList().forEach(step -> steps.putIfAbsent(step.getStartMillis(), new MeshSum())));
         forEachPair((node, step, pair, seconds) -> {
             total.add(node, step, pair, seconds);
             steps.computeIfAbsent(step.getStartMillis(), first -> new MeshSum())

@@ -54,8 +54,9 @@ final class StoredCalls {
             increases(samples, (millis, seconds) -> sum(millis, labels).waitedSeconds += seconds);
         });
         selectPairs(CallSeries.CALLS + "_total", (labels, samples) -> {
-            increases(samples, (millis, calls) -> sum(millis, labels)
-                    .add(Outcome.of(labels.get("outcome")), Math.round(calls)));
+            increases(
+                    samples,
+                    (millis, calls) -> sum(millis, labels).add(Outcome.of(labels.get("outcome")), Math.round(calls)));
             for (int i = 1; i < samples.size() && samples.time(i) < waitedFromMillis; i++) {
                 if (samples.time(i) > selection.fromMillis() && samples.value(i) > samples.value(i - 1)) {
                     sum(samples.time(i), labels).lacksWaited = true;

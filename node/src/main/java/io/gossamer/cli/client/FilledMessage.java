@@ -21,21 +21,20 @@ public final class FilledMessage {
     }
 
     private static void put(Message.Builder filled, FieldDescriptor field) {
-        Object value =
-                switch (field.getJavaType()) {
-                    case STRING -> "n1";
-                    case BOOLEAN -> true;
-                    case INT -> 1;
-                    case LONG -> 1L;
-                    case FLOAT -> 0.5f;
-                    case DOUBLE -> 0.5;
-                    case ENUM ->
-                        field.getEnumType()
-                                .getValues()
-                                .get(field.getEnumType().getValues().size() > 1 ? 1 : 0);
-                    case BYTE_STRING -> com.google.protobuf.ByteString.EMPTY;
-                    case MESSAGE -> of(filled.newBuilderForField(field).getDefaultInstanceForType());
-                };
+        Object value = switch (field.getJavaType()) {
+            case STRING -> "n1";
+            case BOOLEAN -> true;
+            case INT -> 1;
+            case LONG -> 1L;
+            case FLOAT -> 0.5f;
+            case DOUBLE -> 0.5;
+            case ENUM ->
+                field.getEnumType()
+                        .getValues()
+                        .get(field.getEnumType().getValues().size() > 1 ? 1 : 0);
+            case BYTE_STRING -> com.google.protobuf.ByteString.EMPTY;
+            case MESSAGE -> of(filled.newBuilderForField(field).getDefaultInstanceForType());
+        };
         if (field.isRepeated()) {
             filled.addRepeatedField(field, value);
         } else {

@@ -146,8 +146,9 @@ final class DemoScript {
         // Only when the survivors know that it was sent may the leader die: a leader that dies between sending and
         // recording is allowed one repetition, and this demo is to show exactly one.
         for (DemoNode node : mesh.running()) {
-            Poll.until("delivery recorded at " + node.name(), seen -> MeshViews.alert(node, alertId)
-                    .filter(alert -> MeshViews.told(alert, "firing")));
+            Poll.until(
+                    "delivery recorded at " + node.name(),
+                    seen -> MeshViews.alert(node, alertId).filter(alert -> MeshViews.told(alert, "firing")));
         }
         step("alert firing and delivered", began, 2 * FIRING_SECONDS_MAX);
         List<Alert> all = Poll.answer("alerts listed", () -> MeshViews.firing(leader));
@@ -190,8 +191,10 @@ final class DemoScript {
         report.put("leaderAfter", successor);
         narrator.seen(successor + " is the new leader after " + one(failover) + " s; all survivors agree");
         report.step("leader failover", failover, FAILOVER_SECONDS_MAX);
-        Poll.until("the new leader keeps the alert", seen -> MeshViews.alert(mesh.node(successor), alertId)
-                .filter(alert -> alert.getState() == AlertState.FIRING));
+        Poll.until(
+                "the new leader keeps the alert",
+                seen -> MeshViews.alert(mesh.node(successor), alertId)
+                        .filter(alert -> alert.getState() == AlertState.FIRING));
         narrator.seen("alert " + alertId + " about " + victim.name() + " is still firing on the new leader");
         return leader;
     }

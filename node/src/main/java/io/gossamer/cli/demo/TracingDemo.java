@@ -143,8 +143,11 @@ final class TracingDemo implements AutoCloseable {
         paymentsNode = addHost(slow, address(13), address(3));
         narrator.act("started " + checkoutNode.name() + " and " + paymentsNode.name()
                 + " behind a relay that can add delay, with 1 s probe windows");
-        mesh.until("new hosts joined", seen -> Optional.of(true).filter(joined -> Stream.of(checkoutNode, paymentsNode)
-                .allMatch(node -> MeshViews.calls(reader, node.name(), MemberState.ALIVE))));
+        mesh.until(
+                "new hosts joined",
+                seen -> Optional.of(true)
+                        .filter(joined -> Stream.of(checkoutNode, paymentsNode)
+                                .allMatch(node -> MeshViews.calls(reader, node.name(), MemberState.ALIVE))));
     }
 
     private DemoNode addHost(SlowLink slow, InetAddress outer, InetAddress inner) throws IOException, StepFailure {

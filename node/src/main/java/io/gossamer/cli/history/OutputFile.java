@@ -105,9 +105,10 @@ final class OutputFile {
         write(
                 terminal,
                 out -> mesh.stream(method, request, TRANSFER_MAX, chunk -> {
-                    chunk.getUnreachedList().forEach(node -> terminal.err()
-                            .println(Escape.line("warning: data from "
-                                    + node.getNode().getName() + " is incomplete: " + node.getReason())));
+                    chunk.getUnreachedList()
+                            .forEach(node -> terminal.err()
+                                    .println(Escape.line("warning: data from "
+                                            + node.getNode().getName() + " is incomplete: " + node.getReason())));
                     try {
                         chunk.getData().writeTo(out);
                     } catch (IOException e) {

@@ -100,8 +100,9 @@ public final class AgentVerb extends Verb {
     /** At startup and on every reload. */
     private GossamerConfig load() {
         LoadedConfig loaded = settings.load(terminal());
-        loaded.warnings().forEach(warning -> LoggerFactory.getLogger(GossamerConfig.class)
-                .warn("{}", warning));
+        loaded.warnings()
+                .forEach(
+                        warning -> LoggerFactory.getLogger(GossamerConfig.class).warn("{}", warning));
         return loaded.config();
     }
 

@@ -77,8 +77,10 @@ final class LineTransport implements McpServerTransportProvider {
         pending.acquire();
         Mono.defer(() -> Objects.requireNonNull(session).handle(message))
                 .doFinally(signal -> pending.release())
-                .subscribe(null, failure -> LoggerFactory.getLogger(LineTransport.class)
-                        .warn("Failed to handle a message", failure));
+                .subscribe(
+                        null,
+                        failure -> LoggerFactory.getLogger(LineTransport.class)
+                                .warn("Failed to handle a message", failure));
     }
 
     private void refuse(int code, String reason) {

@@ -35,9 +35,10 @@ final class LivePlot {
             byNumber.put(result.getNumber(), result);
         } else {
             // what a probe was first stays to be seen; that it came late or twice is its mark
-            byNumber.computeIfPresent(result.getNumber(), (number, first) -> first.toBuilder()
-                    .setOutcome(result.getOutcome())
-                    .build());
+            byNumber.computeIfPresent(
+                    result.getNumber(),
+                    (number, first) ->
+                            first.toBuilder().setOutcome(result.getOutcome()).build());
         }
         while (byNumber.size() > PROBES_MAX) {
             byNumber.pollFirstEntry();

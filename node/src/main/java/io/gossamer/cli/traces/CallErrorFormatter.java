@@ -34,17 +34,16 @@ final class CallErrorFormatter {
 
     /** Such as {@code 12 × error 25006 for UPDATE: "cannot execute UPDATE in a read-only transaction"}. */
     static String sentence(CallPairStats.Error error) {
-        String what =
-                switch (error.getOutcome()) {
-                    case "refused" -> "connection refused";
-                    case "unreachable" -> "no answer";
-                    case "handshake" -> "failed TLS handshake";
-                    case "dropped" -> error.getCode().isEmpty() ? "closed by the server without a reply" : "reply";
-                    case "abandoned" -> "abandoned by the client";
-                    case "rejected" -> error.getCode().isEmpty() ? "rejected" : "rejected with";
-                    case "unknown" -> error.getCode().isEmpty() ? "outcome not seen" : "status not seen in";
-                    default -> "error";
-                };
+        String what = switch (error.getOutcome()) {
+            case "refused" -> "connection refused";
+            case "unreachable" -> "no answer";
+            case "handshake" -> "failed TLS handshake";
+            case "dropped" -> error.getCode().isEmpty() ? "closed by the server without a reply" : "reply";
+            case "abandoned" -> "abandoned by the client";
+            case "rejected" -> error.getCode().isEmpty() ? "rejected" : "rejected with";
+            case "unknown" -> error.getCode().isEmpty() ? "outcome not seen" : "status not seen in";
+            default -> "error";
+        };
         return error.getCount() + " × " + what
                 + (error.getCode().isEmpty() ? "" : " " + error.getCode())
                 + (error.getOperation().isEmpty() ? "" : " for " + error.getOperation())

@@ -323,10 +323,14 @@ public final class LogsCommand extends QueryCommand<Message> {
         SearchLogsReply reply = search(mesh, request.setLimit(limitOr(contextLines == 0 ? 100 : 10)));
         return contextLines == 0
                 ? reply
-                : context.expand(reply, id -> search(
-                                mesh,
-                                SearchLogsRequest.newBuilder().setAround(id).setLimit(contextLines))
-                        .getLogsList());
+                : context.expand(
+                        reply,
+                        id -> search(
+                                        mesh,
+                                        SearchLogsRequest.newBuilder()
+                                                .setAround(id)
+                                                .setLimit(contextLines))
+                                .getLogsList());
     }
 
     private SearchLogsReply search(MeshClient mesh, SearchLogsRequest.Builder request) {

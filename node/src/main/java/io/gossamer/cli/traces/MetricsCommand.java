@@ -64,12 +64,13 @@ public final class MetricsCommand extends QueryCommand<AppMetricsReply> {
         return Csv.of(
                 AppMetricRow.getDescriptor(),
                 reply.getSeriesList().stream()
-                        .flatMap(series -> series.getPointsList().stream().map(point -> AppMetricRow.newBuilder()
-                                .setService(series.getService())
-                                .setNode(series.getNode())
-                                .setAttributes(attributes(series))
-                                .setPoint(point)
-                                .build()))
+                        .flatMap(series -> series.getPointsList().stream()
+                                .map(point -> AppMetricRow.newBuilder()
+                                        .setService(series.getService())
+                                        .setNode(series.getNode())
+                                        .setAttributes(attributes(series))
+                                        .setPoint(point)
+                                        .build()))
                         .toList());
     }
 

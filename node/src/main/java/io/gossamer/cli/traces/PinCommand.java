@@ -41,10 +41,12 @@ public abstract class PinCommand extends Verb {
                     .out()
                     .println((unpin ? "Unpinned" : "Pinned") + " trace " + id.strip() + " on "
                             + Uploader.plural(reply.getNodes(), "node"));
-            reply.getMissingMap().forEach((node, reason) -> terminal()
-                    .err()
-                    .println("gossamer: "
-                            + Escape.line("not applied on " + node + " (" + reason + "); repeat the command later")));
+            reply.getMissingMap()
+                    .forEach((node, reason) -> terminal()
+                            .err()
+                            .println("gossamer: "
+                                    + Escape.line(
+                                            "not applied on " + node + " (" + reason + "); repeat the command later")));
             return reply.getMissingCount() == 0 ? ExitCode.OK : ExitCode.NO;
         }
     }

@@ -24,9 +24,11 @@ public final class PinsCommand extends ReadVerb<PinnedTracesReply> {
                 TraceIngestGrpc.getPinnedTracesMethod(),
                 PinnedTracesRequest.getDefaultInstance(),
                 atLeast(Duration.ofSeconds(30)));
-        reply.getMissingMap().forEach((node, reason) -> terminal()
-                .err()
-                .println("gossamer: " + Escape.line("partial result: " + node + " did not answer (" + reason + ")")));
+        reply.getMissingMap()
+                .forEach((node, reason) -> terminal()
+                        .err()
+                        .println("gossamer: "
+                                + Escape.line("partial result: " + node + " did not answer (" + reason + ")")));
         return reply;
     }
 

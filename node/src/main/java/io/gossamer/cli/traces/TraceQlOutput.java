@@ -194,8 +194,9 @@ final class TraceQlOutput {
         List<List<String>> rows = new ArrayList<>();
         if (reply.getType().equals("metrics")) {
             List<String> columns = new ArrayList<>(List.of("time", "value"));
-            reply.getSeriesList().stream().limit(1).forEach(series -> series.getLabelsList()
-                    .forEach(label -> columns.add(label.getField())));
+            reply.getSeriesList().stream()
+                    .limit(1)
+                    .forEach(series -> series.getLabelsList().forEach(label -> columns.add(label.getField())));
             for (TraceQlSeries series : reply.getSeriesList()) {
                 for (TraceQlSeries.Point point : series.getPointsList()) {
                     List<String> row = new ArrayList<>(
@@ -207,12 +208,14 @@ final class TraceQlOutput {
             return Csv.of(columns, rows);
         }
         if (reply.getType().equals("compare")) {
-            reply.getComparison().getFieldsList().forEach(field -> field.getValuesList()
-                    .forEach(value -> rows.add(List.of(
-                            field.getField(),
-                            value.getValue().getText(),
-                            Long.toString(value.getSelection()),
-                            Long.toString(value.getBaseline())))));
+            reply.getComparison()
+                    .getFieldsList()
+                    .forEach(field -> field.getValuesList()
+                            .forEach(value -> rows.add(List.of(
+                                    field.getField(),
+                                    value.getValue().getText(),
+                                    Long.toString(value.getSelection()),
+                                    Long.toString(value.getBaseline())))));
             return Csv.of(List.of("field", "value", "selection", "baseline"), rows);
         }
         for (TraceQlMatch match : reply.getTracesList()) {

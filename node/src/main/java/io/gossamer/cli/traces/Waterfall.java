@@ -195,12 +195,11 @@ public final class Waterfall {
 
     /** The cause and the link, with the arrow pointing the way of the fault. */
     static String fault(CallAttribution call) {
-        String link =
-                switch (call.getDirection()) {
-                    case "forward" -> call.getFrom() + " → " + call.getTo();
-                    case "reverse" -> call.getTo() + " → " + call.getFrom();
-                    default -> call.getFrom() + " ↔ " + call.getTo();
-                };
+        String link = switch (call.getDirection()) {
+            case "forward" -> call.getFrom() + " → " + call.getTo();
+            case "reverse" -> call.getTo() + " → " + call.getFrom();
+            default -> call.getFrom() + " ↔ " + call.getTo();
+        };
         return (call.getCause().equals("down") ? "outage" : call.getCause()) + " on " + link;
     }
 

@@ -44,11 +44,12 @@ final class Authenticator {
     }
 
     static Optional<String> session(Caller caller) {
-        return caller.header("cookie").flatMap(cookies -> ServerCookieDecoder.LAX.decodeAll(cookies).stream()
-                .filter(cookie -> cookie.name().equals(COOKIE))
-                .map(Cookie::value)
-                .filter(Sessions::isCookie)
-                .findFirst());
+        return caller.header("cookie")
+                .flatMap(cookies -> ServerCookieDecoder.LAX.decodeAll(cookies).stream()
+                        .filter(cookie -> cookie.name().equals(COOKIE))
+                        .map(Cookie::value)
+                        .filter(Sessions::isCookie)
+                        .findFirst());
     }
 
     private static String fromAuthorization(String header) {
@@ -75,8 +76,11 @@ final class Authenticator {
                 .tls()
                 .orElseThrow()
                 .connections()
-                .require(caller.remote(), caller.local(), token.orElseThrow(), () -> verify(token.orElseThrow())
-                        .isPresent()));
+                .require(
+                        caller.remote(),
+                        caller.local(),
+                        token.orElseThrow(),
+                        () -> verify(token.orElseThrow()).isPresent()));
         return identity;
     }
 

@@ -109,8 +109,11 @@ final class MeshAccessPolicy implements AccessPolicy {
         }
         // Ends this caller's streams if a reload turns authentication on.
         tls().ifPresent(own -> own.connections()
-                .require(caller.remote(), caller.local(), "", () -> !SecurityConfig.of(configs.get())
-                        .authentication()));
+                .require(
+                        caller.remote(),
+                        caller.local(),
+                        "",
+                        () -> !SecurityConfig.of(configs.get()).authentication()));
         return local.authorize(caller, permission);
     }
 

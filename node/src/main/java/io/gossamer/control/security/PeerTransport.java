@@ -133,9 +133,11 @@ final class PeerTransport implements RaftSecurity, PeerChannels.Security {
         if (verifiedProofs.size() >= PROOFS_MAX) {
             verifiedProofs.clear();
         }
-        return Optional.ofNullable(verifiedProofs.computeIfAbsent(proof, absent -> IdentityProof.PEER_CALL
-                .verify(proof, context.self().bytes())
-                .orElse(null)));
+        return Optional.ofNullable(verifiedProofs.computeIfAbsent(
+                proof,
+                absent -> IdentityProof.PEER_CALL
+                        .verify(proof, context.self().bytes())
+                        .orElse(null)));
     }
 
     private boolean loggedIfRefused(boolean accepted, InetAddress source) {

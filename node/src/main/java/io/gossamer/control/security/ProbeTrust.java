@@ -12,9 +12,11 @@ public final class ProbeTrust {
 
     /** Probes are sent under the first secret and accepted under all. An explicit key replaces them. */
     public static StampTrust of(GossamerConfig.Authentication wanted, String cluster, List<String> secrets) {
-        List<StampKey> keys = StampKey.ofText(wanted.key()).map(List::of).orElseGet(() -> secrets.stream()
-                .map(secret -> StampKey.ofMesh(cluster, secret))
-                .toList());
+        List<StampKey> keys = StampKey.ofText(wanted.key())
+                .map(List::of)
+                .orElseGet(() -> secrets.stream()
+                        .map(secret -> StampKey.ofMesh(cluster, secret))
+                        .toList());
         return StampTrust.of(StampTrust.Stage.valueOf(wanted.stage().toUpperCase(Locale.ROOT)), keys.get(0))
                 .accepting(keys.subList(1, keys.size()));
     }

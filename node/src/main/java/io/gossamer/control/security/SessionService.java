@@ -56,10 +56,14 @@ final class SessionService {
             reply.setCredentialFile(
                     config.credentialPath(context.dataDirectory()).toString());
         }
-        SignInConfig.of(context.config()).singleSignOn().ifPresent(settings -> reply.setSingleSignOn(settings.label())
-                .setExternalUrl(settings.client().redirectUri().toString()));
-        authenticator.identify(caller).ifPresent(identity -> reply.setPrincipal(identity.principal())
-                .setRole(identity.role().label()));
+        SignInConfig.of(context.config())
+                .singleSignOn()
+                .ifPresent(settings -> reply.setSingleSignOn(settings.label())
+                        .setExternalUrl(settings.client().redirectUri().toString()));
+        authenticator
+                .identify(caller)
+                .ifPresent(identity -> reply.setPrincipal(identity.principal())
+                        .setRole(identity.role().label()));
         return reply.build();
     }
 

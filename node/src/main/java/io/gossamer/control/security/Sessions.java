@@ -115,12 +115,14 @@ final class Sessions {
                     .filter(session -> !session.getToken().isEmpty());
         }
         if (cookie.startsWith(OF_PERSON)) {
-            return singleSignOn.get().flatMap(settings -> seal.open(
-                            settings.keyPurpose(OF_PERSON),
-                            cookie.substring(OF_PERSON.length()),
-                            BrowserSession.parser())
-                    .filter(session -> wallMillis.getAsLong() - session.getOpenedUnixMillis()
-                            < settings.sessionLifetime().toMillis()));
+            return singleSignOn
+                    .get()
+                    .flatMap(settings -> seal.open(
+                                    settings.keyPurpose(OF_PERSON),
+                                    cookie.substring(OF_PERSON.length()),
+                                    BrowserSession.parser())
+                            .filter(session -> wallMillis.getAsLong() - session.getOpenedUnixMillis()
+                                    < settings.sessionLifetime().toMillis()));
         }
         return Optional.empty();
     }

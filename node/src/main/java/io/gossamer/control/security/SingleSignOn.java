@@ -20,8 +20,9 @@ public record SingleSignOn(ClientSettings client, String label, Map<String, Role
 
     /** Of these groups, one with the highest role. */
     Optional<String> bestGroup(List<String> groups) {
-        return groups.stream().filter(roles::containsKey).max(Comparator.comparing(group -> role(group)
-                .orElseThrow()));
+        return groups.stream()
+                .filter(roles::containsKey)
+                .max(Comparator.comparing(group -> role(group).orElseThrow()));
     }
 
     /**

@@ -38,7 +38,9 @@ final class TokenService {
         rpcs.async(SecurityGrpc.getCreateTokenMethod(), Permission.ADMIN, this::create);
         rpcs.async(SecurityGrpc.getRevokeTokenMethod(), Permission.ADMIN, this::revoke);
         rpcs.unary(
-                SecurityGrpc.getListTokensMethod(), Permission.ADMIN, (request, caller) -> ListTokensReply.newBuilder()
+                SecurityGrpc.getListTokensMethod(),
+                Permission.ADMIN,
+                (request, caller) -> ListTokensReply.newBuilder()
                         .addAllTokens(replica.state().getTokensList().stream()
                                 .map(this::info)
                                 .toList())

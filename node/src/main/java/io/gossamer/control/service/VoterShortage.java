@@ -39,9 +39,10 @@ public final class VoterShortage {
         if (!raft.quorum() || raft.leader().isEmpty()) {
             return Optional.empty();
         }
-        boolean missesVoter = raft.voterNodes().stream().anyMatch(node -> view.member(node)
-                .filter(member -> member.state() == MemberState.ALIVE)
-                .isEmpty());
+        boolean missesVoter = raft.voterNodes().stream()
+                .anyMatch(node -> view.member(node)
+                        .filter(member -> member.state() == MemberState.ALIVE)
+                        .isEmpty());
         if (raft.isLeader() && failure.isPresent() && (voters < wanted(view) || missesVoter)) {
             return failure;
         }

@@ -250,9 +250,11 @@ final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
         }
         tally.count("replies", Integer.toString(reply.status() / 100) + "xx");
         FullHttpResponse response = response(reply, headOnly);
-        call.origin().filter(hosts::isListed).ifPresent(origin -> response.headers()
-                .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
-                .add(HttpHeaderNames.VARY, "origin"));
+        call.origin()
+                .filter(hosts::isListed)
+                .ifPresent(origin -> response.headers()
+                        .set(HttpHeaderNames.ACCESS_CONTROL_ALLOW_ORIGIN, origin)
+                        .add(HttpHeaderNames.VARY, "origin"));
         HttpUtil.setKeepAlive(response, keepAlive);
         ChannelFuture written = context.writeAndFlush(response);
         written.addListener(done -> budget.giveBack(size));

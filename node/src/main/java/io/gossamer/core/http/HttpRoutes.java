@@ -66,8 +66,11 @@ public final class HttpRoutes {
             String pattern,
             Permission permission,
             Function<HttpCall, CompletableFuture<HttpReply>> handler) {
-        return put(new HttpRoute(method, pattern, permission, (context, call) -> handler.apply(call)
-                .thenApply(Optional::of)));
+        return put(new HttpRoute(
+                method,
+                pattern,
+                permission,
+                (context, call) -> handler.apply(call).thenApply(Optional::of)));
     }
 
     /** Adds a GET route that streams its reply. */

@@ -18,16 +18,22 @@ final class ProcessFigures {
     private final OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
 
     void addTo(PrometheusMeterRegistry registry) {
-        Gauge.builder("gossamer_jvm_heap_used_bytes", memory, m -> m.getHeapMemoryUsage()
-                        .getUsed())
+        Gauge.builder(
+                        "gossamer_jvm_heap_used_bytes",
+                        memory,
+                        m -> m.getHeapMemoryUsage().getUsed())
                 .description("Heap in use.")
                 .register(registry);
-        Gauge.builder("gossamer_jvm_heap_max_bytes", memory, m -> m.getHeapMemoryUsage()
-                        .getMax())
+        Gauge.builder(
+                        "gossamer_jvm_heap_max_bytes",
+                        memory,
+                        m -> m.getHeapMemoryUsage().getMax())
                 .description("Maximum heap size.")
                 .register(registry);
-        Gauge.builder("gossamer_jvm_nonheap_used_bytes", memory, m -> m.getNonHeapMemoryUsage()
-                        .getUsed())
+        Gauge.builder(
+                        "gossamer_jvm_nonheap_used_bytes",
+                        memory,
+                        m -> m.getNonHeapMemoryUsage().getUsed())
                 .description("Class metadata and compiled code.")
                 .register(registry);
         Gauge.builder("gossamer_jvm_threads", threads, ThreadMXBean::getThreadCount)

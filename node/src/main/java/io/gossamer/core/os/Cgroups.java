@@ -173,9 +173,10 @@ public final class Cgroups {
     Map<String, Long> oomKills(String top) {
         String file = isVersion1("memory") ? "memory.oom_control" : "memory.events";
         Map<String, Long> found = new HashMap<>();
-        walk("memory", top).forEach((group, directory) -> KernelFiles.pair(directory.resolve(file), "oom_kill").stream()
-                .filter(kills -> kills > 0)
-                .forEach(kills -> found.put(group, kills)));
+        walk("memory", top)
+                .forEach((group, directory) -> KernelFiles.pair(directory.resolve(file), "oom_kill").stream()
+                        .filter(kills -> kills > 0)
+                        .forEach(kills -> found.put(group, kills)));
         return found;
     }
 

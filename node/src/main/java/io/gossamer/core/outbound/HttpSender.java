@@ -63,8 +63,12 @@ public final class HttpSender implements AutoCloseable {
     /** Completes within the timeout, with a response of any status or with a {@link NetworkException}. */
     public CompletableFuture<Response> send(
             Request request, Duration timeout, Optional<Proxy> proxy, ClientTls tls, Set<HttpCall.Option> options) {
-        return send(timeout, proxy, tls, connector -> new HttpCall(connector, options)
-                .send(request, request.url().host()));
+        return send(
+                timeout,
+                proxy,
+                tls,
+                connector -> new HttpCall(connector, options)
+                        .send(request, request.url().host()));
     }
 
     /** The same for a call that the caller sets up. */

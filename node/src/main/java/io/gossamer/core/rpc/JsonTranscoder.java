@@ -79,10 +79,12 @@ final class JsonTranscoder {
     }
 
     private static Field[] fieldsOf(Descriptor type) {
-        return FIELDS.computeIfAbsent(type, first -> first.getFields().stream()
-                .sorted(Comparator.comparingInt(FieldDescriptor::getNumber))
-                .map(Field::new)
-                .toArray(Field[]::new));
+        return FIELDS.computeIfAbsent(
+                type,
+                first -> first.getFields().stream()
+                        .sorted(Comparator.comparingInt(FieldDescriptor::getNumber))
+                        .map(Field::new)
+                        .toArray(Field[]::new));
     }
 
     private void message(Descriptor type, int length) throws IOException {

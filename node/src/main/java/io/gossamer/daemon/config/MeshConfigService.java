@@ -348,11 +348,13 @@ final class MeshConfigService {
     }
 
     private CompletableFuture<ControlView> commit(MeshConfigRecord next) {
-        return replication.decisions().decide(stamp -> Command.newBuilder()
-                .setVersion(ControlState.VERSION)
-                .setStamp(stamp)
-                .setMeshConfig(next)
-                .build());
+        return replication
+                .decisions()
+                .decide(stamp -> Command.newBuilder()
+                        .setVersion(ControlState.VERSION)
+                        .setStamp(stamp)
+                        .setMeshConfig(next)
+                        .build());
     }
 
     private static List<String> diff(SharedConfig before, SharedConfig after) {

@@ -106,13 +106,14 @@ final class MeshSeries {
     void onLinkWindow(List<LinkSummary> window) {
         MembershipView view = members.get();
         view.member(view.self())
-                .ifPresent(self -> window.forEach(
-                        summary -> view.member(summary.link().to()).ifPresent(peer -> {
-                            zones.addWindow(List.of(zone(self), zone(peer)), summary);
-                            if (perLink) {
-                                links.addWindow(List.of(self.name(), peer.name()), summary);
-                            }
-                        })));
+                .ifPresent(self ->
+                        window.forEach(summary -> view.member(summary.link().to())
+                                .ifPresent(peer -> {
+                                    zones.addWindow(List.of(zone(self), zone(peer)), summary);
+                                    if (perLink) {
+                                        links.addWindow(List.of(self.name(), peer.name()), summary);
+                                    }
+                                })));
     }
 
     static String zone(Member member) {

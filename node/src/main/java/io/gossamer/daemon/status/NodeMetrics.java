@@ -93,8 +93,10 @@ final class NodeMetrics {
                 s -> s.getRaft().getQuorum() ? 1 : 0);
         gauge("gossamer_raft_term", "Raft term.", s -> s.getRaft().getTerm());
         gauge("gossamer_raft_voters", "Voters of the group.", s -> s.getRaft().getVoters());
-        gauge("gossamer_raft_voters_alive", "Voters that are alive according to membership.", s -> s.getRaft()
-                .getVotersAlive());
+        gauge(
+                "gossamer_raft_voters_alive",
+                "Voters that are alive according to membership.",
+                s -> s.getRaft().getVotersAlive());
         gauge("gossamer_raft_commit_index", "Last committed entry that this node knows of.", s -> commitIndex);
         gauge("gossamer_raft_applied_index", "Last entry applied here.", s -> appliedIndex);
         gauge(
@@ -112,8 +114,10 @@ final class NodeMetrics {
                 "gossamer_probe_period_seconds",
                 "Probe interval per link: probe.period, or longer to stay within the probe budget.",
                 s -> s.getSelf().getProbePeriodSeconds());
-        gauge("gossamer_local_health_score", "Lifeguard local health score: 0 is healthy, 7 is worst.", s -> s.getSelf()
-                .getLocalHealth());
+        gauge(
+                "gossamer_local_health_score",
+                "Lifeguard local health score: 0 is healthy, 7 is worst.",
+                s -> s.getSelf().getLocalHealth());
         gauge(
                 "gossamer_isolated",
                 "1 while this node has peers but receives nothing from them.",
@@ -122,14 +126,18 @@ final class NodeMetrics {
                 "gossamer_self_impaired",
                 "1 while this node's last window is unreliable because of local overload.",
                 s -> s.getSelf().getImpairment().isEmpty() ? 0 : 1);
-        gauge("gossamer_disk_free_bytes", "Free space on the data directory's file system.", s -> s.getSelf()
-                .getDiskFreeBytes());
+        gauge(
+                "gossamer_disk_free_bytes",
+                "Free space on the data directory's file system.",
+                s -> s.getSelf().getDiskFreeBytes());
         gauge(
                 "gossamer_disk_writable",
                 "1 while the data directory can be written.",
                 s -> s.getSelf().getDiskWritable() ? 1 : 0);
-        gauge("gossamer_process_resident_memory_bytes", "Resident memory of the daemon.", s -> s.getSelf()
-                .getRssBytes());
+        gauge(
+                "gossamer_process_resident_memory_bytes",
+                "Resident memory of the daemon.",
+                s -> s.getSelf().getRssBytes());
         gauge("gossamer_process_uptime_seconds", "Time since the daemon started.", StatusReply::getUptimeSeconds);
     }
 

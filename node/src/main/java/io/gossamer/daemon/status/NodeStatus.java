@@ -80,9 +80,10 @@ public final class NodeStatus {
                 .setComplete(StatusFormatter.isComplete(
                         view, raft, links, sources.linksWanted().applyAsInt(view)))
                 .setDataDir(sources.dataDir().toString());
-        view.member(sources.self()).map(Member::profile).ifPresent(profile -> status.setPorts(
-                        MemberMapper.ports(profile.ports()))
-                .setAddress(profile.host()));
+        view.member(sources.self())
+                .map(Member::profile)
+                .ifPresent(profile ->
+                        status.setPorts(MemberMapper.ports(profile.ports())).setAddress(profile.host()));
         return status.build();
     }
 

@@ -64,8 +64,10 @@ public final class OverviewModule implements NodeModule {
         registry.rpcs()
                 .unary(OverviewsGrpc.getOverviewMethod(), Permission.READ, (request, caller) -> overview(registry));
         registry.rpcs()
-                .async(OverviewsGrpc.getTargetOverviewMethod(), Permission.READ, (request, caller) -> targets.targets()
-                        .thenApply(OverviewMapper::targets));
+                .async(
+                        OverviewsGrpc.getTargetOverviewMethod(),
+                        Permission.READ,
+                        (request, caller) -> targets.targets().thenApply(OverviewMapper::targets));
         registry.addStatusFields(this::nameWorst);
     }
 

@@ -42,11 +42,12 @@ final class SickLeader {
             return Optional.empty();
         }
         NodeId self = picture.membership().self();
-        Optional<HandingOver> due = sickness(picture, own, isLate).filter(sick -> picture.raft().voters().stream()
-                .map(RaftView.Voter::node)
-                .anyMatch(node -> !node.equals(self)
-                        && isThere(picture, node)
-                        && sick.isFit().test(node)));
+        Optional<HandingOver> due = sickness(picture, own, isLate)
+                .filter(sick -> picture.raft().voters().stream()
+                        .map(RaftView.Voter::node)
+                        .anyMatch(node -> !node.equals(self)
+                                && isThere(picture, node)
+                                && sick.isFit().test(node)));
         due.ifPresent(sick -> handedOverNanos = Optional.of(picture.nowNanos()));
         return due;
     }

@@ -57,12 +57,11 @@ public final class StatusFormatter {
     }
 
     static String alertWords(AlertCounts alerts) {
-        String firing =
-                switch (alerts.present()) {
-                    case 0 -> "no alert firing";
-                    case 1 -> "1 alert firing";
-                    default -> alerts.present() + " alerts firing";
-                };
+        String firing = switch (alerts.present()) {
+            case 0 -> "no alert firing";
+            case 1 -> "1 alert firing";
+            default -> alerts.present() + " alerts firing";
+        };
         return firing
                 + (alerts.recovering() == 0 ? "" : ", " + alerts.recovering() + " recovering")
                 + (alerts.silenced() == 0 ? "" : ", " + alerts.silenced() + " silenced");

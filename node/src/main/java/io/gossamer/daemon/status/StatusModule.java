@@ -73,8 +73,11 @@ public final class StatusModule implements NodeModule {
                 .async(MeshGrpc.getStatusMethod(), Permission.READ, (request, caller) -> status(registry, request));
 
         registry.addProblems(() -> registry.limits().reached(context.clock().monotonicNanos()));
-        context.scheduler().every(LIMIT_CHECK_PERIOD, "limit check", () -> registry.limits()
-                .reached(context.clock().monotonicNanos()));
+        context.scheduler()
+                .every(
+                        LIMIT_CHECK_PERIOD,
+                        "limit check",
+                        () -> registry.limits().reached(context.clock().monotonicNanos()));
         CountedLimits.watch(registry.limits(), registry.metrics());
         MetricsRegistry metrics = registry.metrics();
         NodeMetrics gauges = new NodeMetrics(metrics.meters(), node);
@@ -96,9 +99,12 @@ public final class StatusModule implements NodeModule {
         if (membership.directory().isSelf(wanted)) {
             StatusReply status = localStatus(registry);
             return request.getCheckStop()
-                    ? replication.consensus().stopRisk().thenApply(risk -> status.toBuilder()
-                            .setStopRisk(risk.orElse(""))
-                            .build())
+                    ? replication
+                            .consensus()
+                            .stopRisk()
+                            .thenApply(risk -> status.toBuilder()
+                                    .setStopRisk(risk.orElse(""))
+                                    .build())
                     : CompletableFuture.completedFuture(status);
         }
         Fanout fanout = membership.fanout();

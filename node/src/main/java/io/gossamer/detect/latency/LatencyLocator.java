@@ -88,9 +88,11 @@ public record LatencyLocator(
         List<Observation> observations = new ArrayList<>();
         for (Pair pair : new TreeSet<>(rises.keySet().stream().map(Pair::of).toList())) {
             List<LinkId> both = List.of(pair.forward(), pair.reverse());
-            boolean affected = both.stream().map(link -> report(reports, link)).anyMatch(report -> Stream.of(
-                            report.getRtt(), report.getJitter())
-                    .anyMatch(excursion -> !excursion.getSeasonal() && LatencyLimits.rise(excursion) >= comparable));
+            boolean affected = both.stream()
+                    .map(link -> report(reports, link))
+                    .anyMatch(report -> Stream.of(report.getRtt(), report.getJitter())
+                            .anyMatch(excursion ->
+                                    !excursion.getSeasonal() && LatencyLimits.rise(excursion) >= comparable));
             if (affected || both.stream().allMatch(link -> rises.getOrDefault(link, 0.0) < comparable)) {
                 both.forEach(link -> observations.add(Observation.verdict(Way.of(zones, link), affected)));
             }
@@ -152,26 +154,25 @@ public record LatencyLocator(
                 slow.add(Way.of(zones, rise == DelayRise.FORWARD ? link : link.reversed()));
             }
         }
-        List<PathComponent> halves =
-                switch (whole.kind()) {
-                    case NODE ->
-                        List.of(
-                                PathComponent.of(Kind.SENDING, whole.node().orElseThrow()),
-                                PathComponent.of(Kind.RECEIVING, whole.node().orElseThrow()));
-                    case ZONE_LINK ->
-                        List.of(
-                                PathComponent.zone(Kind.ZONE_PAIR, whole.from(), whole.to()),
-                                PathComponent.zone(Kind.ZONE_PAIR, whole.to(), whole.from()));
-                    case ZONE_BORDER ->
-                        List.of(
-                                PathComponent.zone(Kind.ZONE_OUT, whole.from(), ""),
-                                PathComponent.zone(Kind.ZONE_IN, "", whole.from()));
-                    case PAIR ->
-                        List.of(
-                                PathComponent.zone(Kind.PATH, whole.from(), whole.to()),
-                                PathComponent.zone(Kind.PATH, whole.to(), whole.from()));
-                    default -> List.of();
-                };
+        List<PathComponent> halves = switch (whole.kind()) {
+            case NODE ->
+                List.of(
+                        PathComponent.of(Kind.SENDING, whole.node().orElseThrow()),
+                        PathComponent.of(Kind.RECEIVING, whole.node().orElseThrow()));
+            case ZONE_LINK ->
+                List.of(
+                        PathComponent.zone(Kind.ZONE_PAIR, whole.from(), whole.to()),
+                        PathComponent.zone(Kind.ZONE_PAIR, whole.to(), whole.from()));
+            case ZONE_BORDER ->
+                List.of(
+                        PathComponent.zone(Kind.ZONE_OUT, whole.from(), ""),
+                        PathComponent.zone(Kind.ZONE_IN, "", whole.from()));
+            case PAIR ->
+                List.of(
+                        PathComponent.zone(Kind.PATH, whole.from(), whole.to()),
+                        PathComponent.zone(Kind.PATH, whole.to(), whole.from()));
+            default -> List.of();
+        };
         for (PathComponent half : halves) {
             if (3 * slow.stream().filter(way -> way.components().contains(half)).count() > 2L * reporting) {
                 return half;

@@ -133,8 +133,9 @@ public final class LinkRttDetector implements Detector {
 
     @Override
     public Verdict judge(MeshPicture picture, String key) {
-        return LinkFate.of(picture, Pair.parse(key), link -> picture.evidence(link)
-                .filter(slowness::isAsUsual)
-                .isPresent());
+        return LinkFate.of(
+                picture,
+                Pair.parse(key),
+                link -> picture.evidence(link).filter(slowness::isAsUsual).isPresent());
     }
 }

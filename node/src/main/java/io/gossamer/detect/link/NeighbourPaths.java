@@ -77,8 +77,9 @@ final class NeighbourPaths {
             }
         }
         for (LinkId path : ways.all().keySet()) {
-            groupsOf(path).forEach(group -> groups.computeIfAbsent(group, unseen -> new ArrayList<>())
-                    .add(path));
+            groupsOf(path)
+                    .forEach(group -> groups.computeIfAbsent(group, unseen -> new ArrayList<>())
+                            .add(path));
         }
         smallMesh = ways.all().keySet().stream().map(LinkId::from).distinct().count() == Tomography.SMALL_MESH;
     }

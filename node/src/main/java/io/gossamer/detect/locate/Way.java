@@ -89,12 +89,11 @@ public record Way(NodeId from, NodeId to, String fromZone, String toZone) {
                 through.stream().map(Way::from).distinct().limit(WAYS_MIN).count();
         long receivers =
                 through.stream().map(Way::to).distinct().limit(WAYS_MIN).count();
-        boolean wide =
-                switch (component.kind()) {
-                    case SENDING -> receivers > PEERS_MIN;
-                    case RECEIVING -> senders > PEERS_MIN;
-                    default -> senders >= PEERS_MIN && receivers >= PEERS_MIN;
-                };
+        boolean wide = switch (component.kind()) {
+            case SENDING -> receivers > PEERS_MIN;
+            case RECEIVING -> senders > PEERS_MIN;
+            default -> senders >= PEERS_MIN && receivers >= PEERS_MIN;
+        };
         return wide && through.stream().distinct().limit(WAYS_MIN).count() == WAYS_MIN;
     }
 }

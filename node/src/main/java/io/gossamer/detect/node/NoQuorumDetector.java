@@ -64,10 +64,11 @@ public final class NoQuorumDetector implements Detector {
     /** Hosts that boot together gossip well before their Raft servers are up. */
     private static boolean isStartingTogether(MeshPicture picture) {
         return picture.upNanos() < UNKNOWN_NANOS
-                && picture.raft().voterNodes().stream().allMatch(voter -> picture.membership()
-                        .member(voter)
-                        .filter(member -> member.state() == MemberState.ALIVE)
-                        .isPresent());
+                && picture.raft().voterNodes().stream()
+                        .allMatch(voter -> picture.membership()
+                                .member(voter)
+                                .filter(member -> member.state() == MemberState.ALIVE)
+                                .isPresent());
     }
 
     private static boolean isNewHere(MeshPicture picture) {

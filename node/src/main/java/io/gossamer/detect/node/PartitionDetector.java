@@ -343,9 +343,10 @@ public final class PartitionDetector implements Detector {
     /** Some link between the sides is known to be down: nothing known between them would be blindness, not a cut. */
     @SuppressWarnings("ReferenceEquality") // identity is meant
     private static boolean isCutBetween(List<SortedSet<NodeId>> sides, SortedSet<LinkId> down) {
-        return down.stream().anyMatch(link -> sides.stream()
-                .anyMatch(side -> side.contains(link.from())
-                        && sides.stream().anyMatch(other -> other != side && other.contains(link.to()))));
+        return down.stream()
+                .anyMatch(link -> sides.stream()
+                        .anyMatch(side -> side.contains(link.from())
+                                && sides.stream().anyMatch(other -> other != side && other.contains(link.to()))));
     }
 
     /** The last {@code gone} of the sides are those that fell silent. */

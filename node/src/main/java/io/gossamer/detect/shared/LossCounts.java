@@ -39,10 +39,15 @@ record LossCounts(List<Observation> paths, List<Observation> flows) {
         });
         return new LossCounts(
                 paths,
-                FlowEvidence.lossSince(reports(picture, ways.keySet()), picture::zoneOf, link -> picture.evidence(link)
-                        .map(evidence -> (double) period.windows()
-                                / Math.max(period.windows(), evidence.pooled().windows()))
-                        .orElse(1.0)));
+                FlowEvidence.lossSince(
+                        reports(picture, ways.keySet()),
+                        picture::zoneOf,
+                        link -> picture.evidence(link)
+                                .map(evidence -> (double) period.windows()
+                                        / Math.max(
+                                                period.windows(),
+                                                evidence.pooled().windows()))
+                                .orElse(1.0)));
     }
 
     private static void add(List<Observation> paths, MeshPicture picture, LinkId link, int sent, int lost) {

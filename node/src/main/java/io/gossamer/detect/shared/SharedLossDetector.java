@@ -356,9 +356,10 @@ public final class SharedLossDetector implements Detector {
         if (hopLinks.containsKey(key)) {
             ways.keySet().retainAll(new HashSet<>(hopLinks.get(key)));
         } else {
-            ways.keySet().removeIf(link -> Way.of(picture, link).components().stream()
-                    .noneMatch(component ->
-                            !component.isSingle() && component.key().equals(key)));
+            ways.keySet()
+                    .removeIf(link -> Way.of(picture, link).components().stream()
+                            .noneMatch(component ->
+                                    !component.isSingle() && component.key().equals(key)));
         }
         // No path is left when the zone is empty or the node is gone. Other rules cover the node.
         boolean known = ways.values().stream().mapToInt(WayLosses.Count::sent).sum() >= samplesMin

@@ -80,9 +80,10 @@ final class SharedWays {
 
     /** Does a way that is in {@code ways} go through the component of this key? */
     static boolean isAnyThrough(MeshPicture picture, SortedMap<LinkId, State> ways, String key) {
-        return ways.keySet().stream().anyMatch(link -> Way.of(picture, link).components().stream()
-                .anyMatch(component ->
-                        component.kind() != Kind.PATH && component.key().equals(key)));
+        return ways.keySet().stream()
+                .anyMatch(link -> Way.of(picture, link).components().stream()
+                        .anyMatch(component ->
+                                component.kind() != Kind.PATH && component.key().equals(key)));
     }
 
     private boolean isBad(PathComponent component, List<Way> through) {

@@ -66,11 +66,13 @@ public final class TargetDetector implements Detector {
         labels.put("target", target.getName());
         if (partly) {
             TreeSet<String> zones = new TreeSet<>();
-            judgement.fails().forEach(each -> picture.membership()
-                    .member(each.reporter())
-                    .map(Member::profile)
-                    .filter(profile -> !profile.zone().path().isEmpty())
-                    .ifPresent(profile -> zones.add(profile.zone().path())));
+            judgement
+                    .fails()
+                    .forEach(each -> picture.membership()
+                            .member(each.reporter())
+                            .map(Member::profile)
+                            .filter(profile -> !profile.zone().path().isEmpty())
+                            .ifPresent(profile -> zones.add(profile.zone().path())));
             if (zones.size() == 1) {
                 labels.put("zone", zones.first());
             }

@@ -24,9 +24,10 @@ public final class RecentCalls {
 
     public void add(CallWindow window) {
         CallWindow.Builder unquoted = window.toBuilder();
-        unquoted.getPairsBuilderList().forEach(pair -> pair.getCountsBuilder().getFailuresBuilderList().stream()
-                .filter(failures -> !failures.getText().isEmpty())
-                .forEach(failures -> failures.setText("…")));
+        unquoted.getPairsBuilderList()
+                .forEach(pair -> pair.getCountsBuilder().getFailuresBuilderList().stream()
+                        .filter(failures -> !failures.getText().isEmpty())
+                        .forEach(failures -> failures.setText("…")));
         frames.add(EvidenceFrames.at(
                         window.getAtMillis(), EvidenceFrame.newBuilder().setCalls(unquoted))
                 .toByteString());

@@ -68,12 +68,11 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
     }
 
     List<String> nodes() {
-        Optional<String> otherEnd =
-                switch (fault.mechanism()) {
-                    case BLOCKED -> Optional.of(pointedAt().node());
-                    case FULL_LINK, BAD_LINK -> scene.topology.hostOf(pointedAt());
-                    default -> Optional.empty();
-                };
+        Optional<String> otherEnd = switch (fault.mechanism()) {
+            case BLOCKED -> Optional.of(pointedAt().node());
+            case FULL_LINK, BAD_LINK -> scene.topology.hostOf(pointedAt());
+            default -> Optional.empty();
+        };
         return Stream.concat(
                         culprits().stream().flatMap(each -> scene.topology.hostOf(each).stream()), otherEnd.stream())
                 .distinct()

@@ -30,13 +30,16 @@ final class Reasoning {
         Fault winner = faults.get(0);
         FaultText text = new FaultText(winner, faults, scene);
         CauseSuspect.Reasoning.Builder reasoning = suspect.getReasoningBuilder();
-        winner.steps().stream().limit(STEPS_MAX).forEach(step -> reasoning
-                .addStepsBuilder()
-                .setRule(step.rule().name())
-                .setStatement(step.rule().statement())
-                .setFrom(text.name(step.from()))
-                .setTo(text.name(step.to()))
-                .setEvidence(Escape.truncate(step.evidence().map(text::sentence).orElse(""), TEXT_LENGTH_MAX)));
+        winner.steps().stream()
+                .limit(STEPS_MAX)
+                .forEach(step -> reasoning
+                        .addStepsBuilder()
+                        .setRule(step.rule().name())
+                        .setStatement(step.rule().statement())
+                        .setFrom(text.name(step.from()))
+                        .setTo(text.name(step.to()))
+                        .setEvidence(Escape.truncate(
+                                step.evidence().map(text::sentence).orElse(""), TEXT_LENGTH_MAX)));
         reasoning
                 .addAllAssumptions(winner.support().assumptions())
                 .addAllDoubts(winner.support().doubts());

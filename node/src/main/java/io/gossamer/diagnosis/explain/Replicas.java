@@ -37,8 +37,9 @@ final class Replicas {
                                         && (rival.convinces() || !fault.convinces()))
                         || changedAlike(replica, fault, scene)
                         || (fault.proof().isMessage()
-                                && scene.all(replica, fault.proof().kind()).anyMatch(said -> said.quotation()
-                                        .equals(fault.proof().quotation()))))
+                                && scene.all(replica, fault.proof().kind())
+                                        .anyMatch(said -> said.quotation()
+                                                .equals(fault.proof().quotation()))))
                 .toList();
     }
 

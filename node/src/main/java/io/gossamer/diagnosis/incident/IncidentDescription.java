@@ -198,8 +198,9 @@ record IncidentDescription(
                 .filter(alert -> alert.getSubject().equals(suspect.getLossSubject()))
                 .toList();
         boolean recedes = !losers.isEmpty()
-                && losers.stream().flatMap(alert -> mesh.counts(alert).stream()).allMatch(counts -> counts.loss()
-                        .recedes());
+                && losers.stream()
+                        .flatMap(alert -> mesh.counts(alert).stream())
+                        .allMatch(counts -> counts.loss().recedes());
         return lead.map(AlertRecord::getCause)
                 .filter(before -> recedes
                         && !before.getLoss().isEmpty()

@@ -343,12 +343,14 @@ final class IncidentPlan {
                 && (blamed
                         ? !lead.getRule().equals(CausePlan.RULE)
                                 && !program.equals(lead.getLabelsOrDefault("program", ""))
-                        : lead.getCause().getChainList().stream().noneMatch(step -> step.getTo()
-                                        .equals(SymptomAlerts.entity(flood).label()))
+                        : lead.getCause().getChainList().stream()
+                                        .noneMatch(step -> step.getTo()
+                                                .equals(SymptomAlerts.entity(flood)
+                                                        .label()))
                                 && group.members().stream()
                                         .filter(other -> !other.getId().equals(flood.getId()))
-                                        .noneMatch(
-                                                other -> outages.victim(other).equals(outages.victim(flood))
+                                        .noneMatch(other ->
+                                                outages.victim(other).equals(outages.victim(flood))
                                                         || findings.reach(other).leadsTo(findings.reach(flood))
                                                         || findings.reach(flood).sure().stream()
                                                                 .anyMatch(callee -> callee.name()

@@ -135,8 +135,9 @@ record Mesh(
                                 && !other.hasClearSince()
                                 && other.containsLabels("ports")
                                 && !other.getLabelsOrThrow("ports").equals(alert.getLabelsOrThrow("ports"))
-                                && Stream.of("node", "program").allMatch(label -> other.getLabelsOrDefault(label, "")
-                                        .equals(alert.getLabelsOrDefault(label, "")))
+                                && Stream.of("node", "program")
+                                        .allMatch(label -> other.getLabelsOrDefault(label, "")
+                                                .equals(alert.getLabelsOrDefault(label, "")))
                                 && BY_START.compare(other, alert) < 0);
     }
 

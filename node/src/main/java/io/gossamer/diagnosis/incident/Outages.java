@@ -280,16 +280,15 @@ final class Outages {
 
     /** A time that the user has set for an alert to resolve holds for its episodes too. The alerts of components and rules have only one. */
     private long recoveryNanos(AlertRecord alert, Role role) {
-        long chosen =
-                switch (role) {
-                    case SITE, SERVICE -> config.holdForSet() ? config.holdFor().toNanos() : 0;
-                    case PROBE ->
-                        mesh.control()
-                                .rules()
-                                .getOrDefault(alert.getRule(), RuleRecord.getDefaultInstance())
-                                .getKeepFiringForNanos();
-                    case ECHO, COMPONENT -> Long.MAX_VALUE;
-                };
+        long chosen = switch (role) {
+            case SITE, SERVICE -> config.holdForSet() ? config.holdFor().toNanos() : 0;
+            case PROBE ->
+                mesh.control()
+                        .rules()
+                        .getOrDefault(alert.getRule(), RuleRecord.getDefaultInstance())
+                        .getKeepFiringForNanos();
+            case ECHO, COMPONENT -> Long.MAX_VALUE;
+        };
         return Math.max(TrackLimits.RECOVERY_NANOS, chosen);
     }
 

@@ -145,8 +145,9 @@ public final class Sampler {
                                     service.getRequests(), service.getSeenRequests(), service.getSeenFailed()),
                             Sample.Requests::plus);
                 }
-                service.getLogsList().forEach(log -> logs.computeIfAbsent(name, first -> new TreeMap<>())
-                        .merge(log.getTemplate(), log, Sampler::sum));
+                service.getLogsList()
+                        .forEach(log -> logs.computeIfAbsent(name, first -> new TreeMap<>())
+                                .merge(log.getTemplate(), log, Sampler::sum));
             }
         });
         crowded |= nominees.size() > EQUAL_SERVICES_MAX;

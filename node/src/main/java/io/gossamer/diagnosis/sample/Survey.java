@@ -89,10 +89,12 @@ final class Survey {
                     .setRequests(tally.requests * segments.weight(name, false))
                     .setSeenRequests(tally.requests)
                     .setSeenFailed(tally.failed);
-            tally.lowest.first(limit(name)).forEach(id -> service.addTraceHigh(id.high())
-                    .addTraceLow(id.low()));
-            tally.lowestFailed.first(tracesPerService).forEach(id -> service.addFailedTraceHigh(id.high())
-                    .addFailedTraceLow(id.low()));
+            tally.lowest
+                    .first(limit(name))
+                    .forEach(id -> service.addTraceHigh(id.high()).addTraceLow(id.low()));
+            tally.lowestFailed
+                    .first(tracesPerService)
+                    .forEach(id -> service.addFailedTraceHigh(id.high()).addFailedTraceLow(id.low()));
             tally.logs
                     .values()
                     .forEach(log -> service.addLogs(log.setEstimated(log.getSeen() * segments.weight(name, true))));
@@ -150,11 +152,13 @@ final class Survey {
         String text = Attributes.text(entry.log().getBody());
         String template = Templates.ofLog(entry.severity(), text);
         if (tally != null && (tally.logs.size() < TEMPLATES_PER_SERVICE_MAX || tally.logs.containsKey(template))) {
-            LogCount.Builder count = tally.logs.computeIfAbsent(template, first -> LogCount.newBuilder()
-                    .setTemplate(template)
-                    .setExample(TraceEncoder.example(text))
-                    .setSeverity(entry.severity())
-                    .setFirstNanos(entry.timeNanos()));
+            LogCount.Builder count = tally.logs.computeIfAbsent(
+                    template,
+                    first -> LogCount.newBuilder()
+                            .setTemplate(template)
+                            .setExample(TraceEncoder.example(text))
+                            .setSeverity(entry.severity())
+                            .setFirstNanos(entry.timeNanos()));
             count.setSeen(count.getSeen() + 1).setFirstNanos(Math.min(count.getFirstNanos(), entry.timeNanos()));
         }
     }

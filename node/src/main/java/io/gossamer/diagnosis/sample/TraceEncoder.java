@@ -176,8 +176,9 @@ final class TraceEncoder {
         int template = characters < CHARACTERS_MAX * 2 / 3 || strings.containsKey(words) ? index(words) : 0;
         ByteString spanId = entry.log().getSpanId();
         CauseSampleReply.Log.Builder log = CauseSampleReply.Log.newBuilder();
-        Flags.read(entry.log().getAttributesList(), (key, variant) -> log.addFlags(index(SampledSpan.FLAG + key))
-                .addFlags(index(variant)));
+        Flags.read(
+                entry.log().getAttributesList(),
+                (key, variant) -> log.addFlags(index(SampledSpan.FLAG + key)).addFlags(index(variant)));
         if (entry.severity() >= Templates.WARNING && characters < CHARACTERS_MAX / 2) {
             String exception = Exceptions.innermost(entry.log().getAttributesList());
             log.setException(index(example(exception.isEmpty() ? StackTraces.exceptionOf(text) : exception)));

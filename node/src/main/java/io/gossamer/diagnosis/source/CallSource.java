@@ -149,21 +149,18 @@ public final class CallSource implements Source {
         }
         CallFailures failures = calls.failures().commonest().get();
         boolean lookup = calls.habit().protocol().equals("dns");
-        Kind kind =
-                switch (failures.getKind()) {
-                    case REFUSED -> lookup ? Kind.LOOKS_UP : Kind.REFUSED;
-                    case UNREACHABLE -> lookup ? Kind.LOOKS_UP : Kind.UNANSWERED;
-                    case ABANDONED -> Kind.WAITS;
-                    case DROPPED -> FailureText.isShutOut(failures) ? Kind.REJECTED : Kind.TURNED_AWAY;
-                    default ->
-                        lookup && !failures.getOperation().isEmpty()
-                                ? Kind.UNRESOLVED
-                                : FailureText.isBareStatus(failures)
-                                        ? Kind.BAD_STATUS
-                                        : failures.getKind() == CallFailures.Kind.REJECTED
-                                                ? Kind.REJECTED
-                                                : Kind.TURNED_AWAY;
-                };
+        Kind kind = switch (failures.getKind()) {
+            case REFUSED -> lookup ? Kind.LOOKS_UP : Kind.REFUSED;
+            case UNREACHABLE -> lookup ? Kind.LOOKS_UP : Kind.UNANSWERED;
+            case ABANDONED -> Kind.WAITS;
+            case DROPPED -> FailureText.isShutOut(failures) ? Kind.REJECTED : Kind.TURNED_AWAY;
+            default ->
+                lookup && !failures.getOperation().isEmpty()
+                        ? Kind.UNRESOLVED
+                        : FailureText.isBareStatus(failures)
+                                ? Kind.BAD_STATUS
+                                : failures.getKind() == CallFailures.Kind.REJECTED ? Kind.REJECTED : Kind.TURNED_AWAY;
+        };
         Entity callee =
                 kind == Kind.UNRESOLVED ? Entity.endpoint(node, failures.getOperation(), 0) : endpoint(calls.callee());
         boolean worded = List.of(Kind.WAITS, Kind.BAD_STATUS, Kind.REJECTED, Kind.TURNED_AWAY)

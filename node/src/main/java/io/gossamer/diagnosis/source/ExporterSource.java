@@ -44,9 +44,11 @@ public record ExporterSource(String node, SeriesSource series) implements Source
     @Override
     public void observe(Inquiry inquiry, Facts facts) {
         List<Observation> steps = new ArrayList<>();
-        series.select(EXPORTED, inquiry.sinceMillis() - BEFORE_MILLIS, inquiry.nowMillis(), (labels, samples) -> step(
-                        labels, samples, inquiry)
-                .ifPresent(steps::add));
+        series.select(
+                EXPORTED,
+                inquiry.sinceMillis() - BEFORE_MILLIS,
+                inquiry.nowMillis(),
+                (labels, samples) -> step(labels, samples, inquiry).ifPresent(steps::add));
         steps.sort(Comparator.comparingDouble(step -> -(step.value() + 1) / (step.usual() + 1)));
         Map<Entity, Integer> reported = new HashMap<>();
         steps.stream()

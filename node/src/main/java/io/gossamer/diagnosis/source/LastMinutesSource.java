@@ -88,7 +88,9 @@ public record LastMinutesSource(
             last().getMountsList().stream()
                     .max(Comparator.comparingDouble(MountSample::getSpaceUsed))
                     .flatMap(fullest -> usage(
-                            "disk " + fullest.getPath(), DISK_NEARLY_FULL, sample -> sample.getMountsList().stream()
+                            "disk " + fullest.getPath(),
+                            DISK_NEARLY_FULL,
+                            sample -> sample.getMountsList().stream()
                                     .filter(mount -> mount.getPath().equals(fullest.getPath()))
                                     .findAny()
                                     .orElse(fullest)

@@ -126,10 +126,12 @@ public final class SocketSource implements Source {
                 }
             }
         }
-        sample.getFlowsList().forEach(flow -> callers(flow).stream()
-                // All containers share a name server, which does not make them one application.
-                .filter(caller -> flow.getPort() != Product.DNS_PORT || !WorkloadName.hasNamespace(caller.name()))
-                .forEach(caller -> relations.put(new Relation(caller, Edge.Kind.CALLS, endpoint(flow)), now)));
+        sample.getFlowsList()
+                .forEach(flow -> callers(flow).stream()
+                        // All containers share a name server, which does not make them one application.
+                        .filter(caller ->
+                                flow.getPort() != Product.DNS_PORT || !WorkloadName.hasNamespace(caller.name()))
+                        .forEach(caller -> relations.put(new Relation(caller, Edge.Kind.CALLS, endpoint(flow)), now)));
         // Calls go first, so that a crawler does not erase the listeners of a server that has stopped.
         relations.keySet().removeIf(relation -> relations.size() > EDGES_MAX && relation.kind() == Edge.Kind.CALLS);
         relations
@@ -218,11 +220,17 @@ public final class SocketSource implements Source {
                         millis,
                         recent.getLast().getAtMillis())));
         recent.getLast().getInstancesList().forEach(instance -> observeProcess(instance, inquiry, facts));
-        recent.getLast().getFlowsList().forEach(flow -> callers(flow).forEach(caller -> flow.getLocalPortsList()
-                .forEach(port -> facts.add(
-                        Observation.of(caller, Observation.Kind.CONNECTS_FROM, inquiry.nowMillis(), inquiry.nowMillis())
-                                .measuring(port, 0)
-                                .pointingAt(endpoint(flow))))));
+        recent.getLast()
+                .getFlowsList()
+                .forEach(flow -> callers(flow)
+                        .forEach(caller -> flow.getLocalPortsList()
+                                .forEach(port -> facts.add(Observation.of(
+                                                caller,
+                                                Observation.Kind.CONNECTS_FROM,
+                                                inquiry.nowMillis(),
+                                                inquiry.nowMillis())
+                                        .measuring(port, 0)
+                                        .pointingAt(endpoint(flow))))));
         // One sample may have caught a passing moment, or may predate the fault.
         if (recent.size() > 1) {
             facts.add(Observation.of(

@@ -267,9 +267,11 @@ public final class Baseline {
 
     private static List<Step> steps(Profile profile, List<Observation> requests) {
         Map<SeriesKey, List<SampledSpan>> firstCalls = new HashMap<>();
-        requests.forEach(request -> profile.request(request.span()).calls.forEach((key, calls) -> firstCalls
-                .computeIfAbsent(key, first -> new ArrayList<>())
-                .add(calls.get(0))));
+        requests.forEach(request -> profile.request(request.span())
+                .calls
+                .forEach((key, calls) -> firstCalls
+                        .computeIfAbsent(key, first -> new ArrayList<>())
+                        .add(calls.get(0))));
         return firstCalls.entrySet().stream()
                 .filter(call -> call.getValue().size() >= CauseThresholds.MOST * requests.size())
                 .sorted(Comparator.comparingDouble(call -> call.getValue().stream()

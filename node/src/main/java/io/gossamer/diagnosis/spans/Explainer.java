@@ -116,8 +116,9 @@ public final class Explainer {
                         && other.surprise >= CauseThresholds.CERTAIN_SURPRISE
                         && !absent.entry()
                         && (entities.reaches(other.place, silent)
-                                || entities.callersOf(other.place).stream().anyMatch(caller -> entities.calledBy(caller)
-                                        .contains(silent))))
+                                || entities.callersOf(other.place).stream()
+                                        .anyMatch(caller ->
+                                                entities.calledBy(caller).contains(silent))))
                 .findFirst()
                 .orElse(own);
         cause.absent.add(absent);
@@ -252,8 +253,9 @@ public final class Explainer {
         Phrases.summarise(suspect);
         SampledSpan.examples(lead.charges.stream().map(Charge::span), onset, EXAMPLES)
                 .forEach(trace -> suspect.addExampleTraces(trace.toString()));
-        Stream.concat(Stream.of(named), affected.stream()).distinct().forEach(service -> harm.impact(service)
-                .ifPresent(suspect::addImpact));
+        Stream.concat(Stream.of(named), affected.stream())
+                .distinct()
+                .forEach(service -> harm.impact(service).ifPresent(suspect::addImpact));
         if (guilty.kind() == Entity.Kind.DEPENDENCY) {
             suspect.setDependency(Phrases.name(entities.describe(guilty).name()))
                     .addAllCallers(lead.charges.stream()

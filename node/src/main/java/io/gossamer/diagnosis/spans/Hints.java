@@ -106,19 +106,18 @@ final class Hints {
         SeriesKey key = anomaly.key();
         String operation = Phrases.name(key.operation().split("\n", 2)[0]);
         String times = Phrases.time(anomaly.after()) + " instead of " + Phrases.time(anomaly.before());
-        String clause =
-                switch (key.signal()) {
-                    case SELF_TIME, REQUESTS -> operation + " spends " + times + " in its own code";
-                    case CALL_TIME -> operation + " takes " + times;
-                    case TRANSIT ->
-                        "calls "
-                                + (place.equals(key.service())
-                                        ? "to " + all.entities.name(key.peer())
-                                        : "from " + all.entities.name(key.service()))
-                                + " spend " + times + " in transit or queued";
-                    case QUEUE_TIME -> "messages for " + operation + " wait " + times;
-                    case CALLS, LOGS -> operation + " " + behaviour(anomaly);
-                };
+        String clause = switch (key.signal()) {
+            case SELF_TIME, REQUESTS -> operation + " spends " + times + " in its own code";
+            case CALL_TIME -> operation + " takes " + times;
+            case TRANSIT ->
+                "calls "
+                        + (place.equals(key.service())
+                                ? "to " + all.entities.name(key.peer())
+                                : "from " + all.entities.name(key.service()))
+                        + " spend " + times + " in transit or queued";
+            case QUEUE_TIME -> "messages for " + operation + " wait " + times;
+            case CALLS, LOGS -> operation + " " + behaviour(anomaly);
+        };
         long onset = onsetNanos(anomaly);
         return new Hint(
                 key.signal().label,

@@ -34,8 +34,8 @@ final class TransitBlame {
                     .flatMap(edge -> Stream.of(edge.key().peer(), edge.key().service()))
                     .distinct()
                     .map(service -> hypothesis(service, remaining))
-                    .max(Comparator.comparingDouble(
-                            blame -> blame.score() * (1 + 0.3 * Math.min(1, ownScore.applyAsDouble(blame.service())))));
+                    .max(Comparator.comparingDouble(blame ->
+                            blame.score() * (1 + 0.3 * Math.min(1, ownScore.applyAsDouble(blame.service())))));
             if (best.isEmpty()) {
                 return blames;
             }

@@ -294,13 +294,12 @@ final class Triggers {
                 .limit(CONTRASTS_MAX)
                 .forEach(each ->
                         attributes.put(each.attribute().key(), each.attribute().value()));
-        String kind =
-                switch (place.kind()) {
-                    case SERVICE -> Cause.SERVICE;
-                    case DEPENDENCY, INSTANCE, ENDPOINT, PRODUCT, TARGET -> Cause.DEPENDENCY;
-                    case HOST -> Cause.HOST;
-                    case LINK -> Cause.NETWORK;
-                };
+        String kind = switch (place.kind()) {
+            case SERVICE -> Cause.SERVICE;
+            case DEPENDENCY, INSTANCE, ENDPOINT, PRODUCT, TARGET -> Cause.DEPENDENCY;
+            case HOST -> Cause.HOST;
+            case LINK -> Cause.NETWORK;
+        };
         Trigger trigger = new Trigger(kind, place, name, "", "", attributes);
         if (!contrasts.isEmpty()) {
             Contrast.Attribute best = contrasts.get(0).attribute();

@@ -247,9 +247,11 @@ final class Trouble {
         CauseSuspect.Evidence.Builder evidence =
                 CauseSuspect.Evidence.newBuilder().setSignal(signal).setText(text + ".");
         if (isFailure() && example.kind() != Charge.Kind.HANGS) {
-            quotations().stream().findFirst().ifPresent(quotation -> evidence.setText(text + message() + ".")
-                    .setQuotation(quotation)
-                    .setBrief(text + "."));
+            quotations().stream()
+                    .findFirst()
+                    .ifPresent(quotation -> evidence.setText(text + message() + ".")
+                            .setQuotation(quotation)
+                            .setBrief(text + "."));
         }
         return evidence.build();
     }

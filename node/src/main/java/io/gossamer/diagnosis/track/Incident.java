@@ -152,10 +152,12 @@ final class Incident {
     /** Whether this is its diagnosis, or the one that a member has now for the trouble with which it opened. */
     private boolean explains(Diagnosis diagnosis) {
         return isRecorded(diagnosis)
-                || members.stream().filter(member -> !member.isHealthy()).anyMatch(member -> member.diagnosis()
-                        .filter(own ->
-                                own.isSameAs(diagnosis.cause()) && (member.episode.getCulprit() || !isSecondFault(own)))
-                        .isPresent());
+                || members.stream()
+                        .filter(member -> !member.isHealthy())
+                        .anyMatch(member -> member.diagnosis()
+                                .filter(own -> own.isSameAs(diagnosis.cause())
+                                        && (member.episode.getCulprit() || !isSecondFault(own)))
+                                .isPresent());
     }
 
     private boolean isRecorded(Diagnosis diagnosis) {

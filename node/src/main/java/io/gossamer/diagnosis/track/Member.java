@@ -22,8 +22,9 @@ final class Member {
         this.nowUnixMillis = nowUnixMillis;
         analysis = outage.analysis();
         Outage.Measurement measured = outage.measured();
-        episode = outage.last().map(Episode::toBuilder).orElseGet(() -> Episode.newBuilder()
-                .setOnsetNanos(measured.sinceNanos()));
+        episode = outage.last()
+                .map(Episode::toBuilder)
+                .orElseGet(() -> Episode.newBuilder().setOnsetNanos(measured.sinceNanos()));
         if (measured.health() == Health.HEALTHY) {
             if (!episode.hasHealthyNanos()) {
                 episode.setHealthyNanos(measured.sinceNanos());

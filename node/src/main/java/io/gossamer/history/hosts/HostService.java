@@ -193,9 +193,10 @@ final class HostService implements HostEvidence {
                                     unreached(NodeRef.newBuilder().setName(name).build(), "it is not a member")));
         }
         CompletableFuture<HostFindingsReply> own = wanted.removeIf(members::isSelf)
-                ? read(() -> localReply(range, baseline)).exceptionally(failure -> HostFindingsReply.newBuilder()
-                        .addUnreached(fanout.unreached(self(), failure))
-                        .build())
+                ? read(() -> localReply(range, baseline))
+                        .exceptionally(failure -> HostFindingsReply.newBuilder()
+                                .addUnreached(fanout.unreached(self(), failure))
+                                .build())
                 : CompletableFuture.completedFuture(HostFindingsReply.getDefaultInstance());
         List<NodeRef> peers = new ArrayList<>();
         for (NodeRef node : wanted) {

@@ -101,14 +101,13 @@ final class PeriodTotals implements SeriesFold {
     @Override
     public void add(SeriesSums sums) {
         for (GroupSum sum : sums.getGroupsList()) {
-            SeriesGroup group =
-                    switch (sum.getKey(0)) {
-                        case OVERALL -> overall;
-                        case OBJECTIVE -> objectiveGroups.get(Integer.parseInt(sum.getKey(1)));
-                        case ZONE_PAIR -> group(zonePairs, sum.getKey(1), ZONE_PAIRS_MAX);
-                        case TARGET -> group(targets, sum.getKey(1), TARGETS_MAX);
-                        default -> throw new IllegalStateException("a node sent sums of an unknown kind");
-                    };
+            SeriesGroup group = switch (sum.getKey(0)) {
+                case OVERALL -> overall;
+                case OBJECTIVE -> objectiveGroups.get(Integer.parseInt(sum.getKey(1)));
+                case ZONE_PAIR -> group(zonePairs, sum.getKey(1), ZONE_PAIRS_MAX);
+                case TARGET -> group(targets, sum.getKey(1), TARGETS_MAX);
+                default -> throw new IllegalStateException("a node sent sums of an unknown kind");
+            };
             group.add(sum);
         }
         sums.getWorstLinksList().forEach(worstLinks::offer);

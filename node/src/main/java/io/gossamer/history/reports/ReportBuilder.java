@@ -215,8 +215,11 @@ public final class ReportBuilder {
     }
 
     private void forEachIncident(TimeRange period, Consumer<PastIncident> visitor) {
-        new MeshTimeline(nodes).forEachIncidentPage(period, page -> page.getIncidentsList().stream()
-                .filter(incident -> !incident.getInhibited())
-                .forEach(visitor));
+        new MeshTimeline(nodes)
+                .forEachIncidentPage(
+                        period,
+                        page -> page.getIncidentsList().stream()
+                                .filter(incident -> !incident.getInhibited())
+                                .forEach(visitor));
     }
 }

@@ -119,9 +119,10 @@ public final class MeshTimeline {
                     .flatMap(List::stream)
                     .filter(entry -> isSame(entry.event, event) && !entry.reporters.contains(reporter))
                     .min(Comparator.comparingLong(entry -> Math.abs(Timestamps.toMillis(entry.event.getAt()) - at)))
-                    .ifPresentOrElse(entry -> entry.reporters.add(reporter), () -> entries.computeIfAbsent(
-                                    at, absent -> new ArrayList<>())
-                            .add(new Entry(event, new ArrayList<>(List.of(reporter)))));
+                    .ifPresentOrElse(
+                            entry -> entry.reporters.add(reporter),
+                            () -> entries.computeIfAbsent(at, absent -> new ArrayList<>())
+                                    .add(new Entry(event, new ArrayList<>(List.of(reporter)))));
         }
 
         /** Nodes word a change of membership differently. Other events must also agree in their text. */
@@ -167,7 +168,9 @@ public final class MeshTimeline {
         Comparator<PastIncident> better =
                 Comparator.comparing(PastIncident::hasAlert).thenComparing(BY_KNOWLEDGE);
         List<Unreached> unreached = nodes.askAll(
-                ArchiveGrpc.getIncidentsMethod(), relatedRequest(alertId), (node, reply) -> reply.getIncidentsList()
+                ArchiveGrpc.getIncidentsMethod(),
+                relatedRequest(alertId),
+                (node, reply) -> reply.getIncidentsList()
                         .forEach(each -> merged.merge(each.getId(), each, BinaryOperator.maxBy(better))));
         return PastIncidentsReply.newBuilder()
                 .addAllIncidents(merged.values())

@@ -157,13 +157,14 @@ public final class JobsModule implements NodeModule {
     }
 
     private CompletableFuture<JobsReply> list() {
-        return readAll().thenApply(all -> JobsReply.newBuilder()
-                .addAllJobs(jobsIn(all).stream()
-                        .map(job -> job.toJob(context.clock().wallMillis()))
-                        .sorted(Comparator.comparing(Job::getName))
-                        .toList())
-                .addAllUnreached(all.unreached())
-                .build());
+        return readAll()
+                .thenApply(all -> JobsReply.newBuilder()
+                        .addAllJobs(jobsIn(all).stream()
+                                .map(job -> job.toJob(context.clock().wallMillis()))
+                                .sorted(Comparator.comparing(Job::getName))
+                                .toList())
+                        .addAllUnreached(all.unreached())
+                        .build());
     }
 
     /** @param name that of a job on all hosts, or NAME/NODE */

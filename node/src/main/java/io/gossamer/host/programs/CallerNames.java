@@ -47,11 +47,13 @@ record CallerNames(
         Map<String, String> byAddress = new HashMap<>();
         discovery.networks().stream()
                 .skip(1)
-                .forEach(network -> discovery.mainProgram(network).ifPresent(family -> Stream.concat(
-                                network.addresses().stream().map(ProgramWatcher::text),
-                                pods.find(family.scope().platformId()).stream()
-                                        .flatMap(pod -> pod.addresses().stream()))
-                        .forEach(address -> byAddress.put(address, name.apply(family)))));
+                .forEach(network -> discovery
+                        .mainProgram(network)
+                        .ifPresent(family -> Stream.concat(
+                                        network.addresses().stream().map(ProgramWatcher::text),
+                                        pods.find(family.scope().platformId()).stream()
+                                                .flatMap(pod -> pod.addresses().stream()))
+                                .forEach(address -> byAddress.put(address, name.apply(family)))));
         return new LocalCallers(byOwner, applications, users, units, byAddress);
     }
 

@@ -46,8 +46,9 @@ final class PostgresLocks {
     /** The session that has been busy for longest without waiting, if others have waited in two samples. */
     Optional<SocketSample.Lock> read(Family server, long nowMillis) {
         Map<ProcessEntry, Session> sessions = new HashMap<>();
-        server.members().stream().limit(SESSIONS_MAX).forEach(process -> session(process, nowMillis)
-                .ifPresent(session -> sessions.put(process, session)));
+        server.members().stream()
+                .limit(SESSIONS_MAX)
+                .forEach(process -> session(process, nowMillis).ifPresent(session -> sessions.put(process, session)));
         current.putAll(sessions);
         long waiting = sessions.values().stream().filter(Session::waits).count();
         boolean waitedBefore =

@@ -382,15 +382,16 @@ public final class ProgramWatcher implements AutoCloseable {
                 .filter(server -> server.process != null)
                 .forEach(server -> callers.put(server.process, server.id));
         for (Network network : discovery.networks()) {
-            network.calls().forEach((call, connections) -> discovery
-                    .familyOf(call.caller())
-                    .filter(family -> family.root().pid != ownPid)
-                    .ifPresent(family -> calls.add(
-                            callers.computeIfAbsent(family.root(), root -> key(family)),
-                            call.address().toInetAddress().getHostAddress(),
-                            call.port(),
-                            connections,
-                            scannedMillis)));
+            network.calls()
+                    .forEach((call, connections) -> discovery
+                            .familyOf(call.caller())
+                            .filter(family -> family.root().pid != ownPid)
+                            .ifPresent(family -> calls.add(
+                                    callers.computeIfAbsent(family.root(), root -> key(family)),
+                                    call.address().toInetAddress().getHostAddress(),
+                                    call.port(),
+                                    connections,
+                                    scannedMillis)));
         }
         calls.expire(scannedMillis);
     }
@@ -656,13 +657,18 @@ public final class ProgramWatcher implements AutoCloseable {
         tracker.servers().forEach(server -> serving.add(server.process));
         unixServers.all().forEach(server -> server.families.forEach(family -> serving.add(family.root())));
         return Stream.of(
-                        tracker.servers().stream().map(server -> identify(server.name, server.command, server.scope)
-                                .setState(state(server))
-                                .setPid(server.process == null || server.process.gone ? 0 : server.process.pid)),
-                        unixServers.all().stream().flatMap(server -> server.families.stream()
-                                .map(family -> identify(server.name, family.command(), family.scope())
-                                        .setState(server.state())
-                                        .setPid(family.root().gone ? 0 : family.root().pid))),
+                        tracker.servers().stream()
+                                .map(server -> identify(server.name, server.command, server.scope)
+                                        .setState(state(server))
+                                        .setPid(
+                                                server.process == null || server.process.gone
+                                                        ? 0
+                                                        : server.process.pid)),
+                        unixServers.all().stream()
+                                .flatMap(server -> server.families.stream()
+                                        .map(family -> identify(server.name, family.command(), family.scope())
+                                                .setState(server.state())
+                                                .setPid(family.root().gone ? 0 : family.root().pid))),
                         discovery.families().stream()
                                 .filter(family ->
                                         !serving.contains(family.root()) && !KnownPrograms.isWrapper(family.command()))
@@ -704,16 +710,18 @@ public final class ProgramWatcher implements AutoCloseable {
                         (bootMillis + family.root().startTicks * 1000 / ProcessTable.TICKS_PER_SECOND) / 1000))
                 .setCpuCores(family.cpuCores())
                 .setMemoryBytes(table.memoryBytes(family));
-        table.descriptors(family).ifPresent(counted -> program.setDescriptors((int) counted.open())
-                .setDescriptorsLimit((int) counted.limit()));
+        table.descriptors(family)
+                .ifPresent(counted ->
+                        program.setDescriptors((int) counted.open()).setDescriptorsLimit((int) counted.limit()));
         return program;
     }
 
     private Program.Builder identify(String name, String command, Scope scope) {
         Program.Builder program = Program.newBuilder();
-        pods.find(scope.platformId()).ifPresent(pod -> program.setNamespace(pod.namespace())
-                .setWorkload(pod.workload())
-                .setPod(pod.name()));
+        pods.find(scope.platformId())
+                .ifPresent(pod -> program.setNamespace(pod.namespace())
+                        .setWorkload(pod.workload())
+                        .setPod(pod.name()));
         return program.setNode(node)
                 .setName(name)
                 .setCommand(command)

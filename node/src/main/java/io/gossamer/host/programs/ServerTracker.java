@@ -721,13 +721,14 @@ final class ServerTracker {
         expectedSeenNanos.keySet().retainAll(scan.config().expected());
         for (String pattern : scan.config().expected()) {
             boolean seen = servers.values().stream().anyMatch(server -> server.matches(pattern))
-                    || families.stream().anyMatch(family -> Stream.of(
-                                    WorkloadName.labelOf(names.apply(family)),
-                                    WorkloadName.workloadOf(names.apply(family)),
-                                    names.apply(family),
-                                    family.command(),
-                                    family.scope().unit())
-                            .anyMatch(text -> Server.selects(pattern, text)));
+                    || families.stream()
+                            .anyMatch(family -> Stream.of(
+                                            WorkloadName.labelOf(names.apply(family)),
+                                            WorkloadName.workloadOf(names.apply(family)),
+                                            names.apply(family),
+                                            family.command(),
+                                            family.scope().unit())
+                                    .anyMatch(text -> Server.selects(pattern, text)));
             long since = expectedSeenNanos.merge(pattern, scan.nanos(), (before, now) -> seen ? now : before);
             if (scan.nanos() - since >= PATIENCE_NANOS) {
                 Server absent = new Server(

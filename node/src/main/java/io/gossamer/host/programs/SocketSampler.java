@@ -423,10 +423,12 @@ final class SocketSampler {
             if (flows.size() >= COLLECTED_FLOWS_MAX) {
                 trimFlows();
             }
-            return flows.computeIfAbsent(new FlowKey(names, address, port), key -> SocketSample.Flow.newBuilder()
-                    .addAllCallers(names)
-                    .setAddress(address)
-                    .setPort(port));
+            return flows.computeIfAbsent(
+                    new FlowKey(names, address, port),
+                    key -> SocketSample.Flow.newBuilder()
+                            .addAllCallers(names)
+                            .setAddress(address)
+                            .setPort(port));
         }
 
         void trimFlows() {
@@ -509,11 +511,12 @@ final class SocketSampler {
         }
 
         void addContainer(Network network) {
-            network.calls().forEach((call, open) -> discovery
-                    .familyOf(call.caller())
-                    .filter(family -> !call.address().toInetAddress().isLoopbackAddress())
-                    .ifPresent(family -> flow(List.of(family), ProgramWatcher.text(call.address()), call.port())
-                            .setOpen(open)));
+            network.calls()
+                    .forEach((call, open) -> discovery
+                            .familyOf(call.caller())
+                            .filter(family -> !call.address().toInetAddress().isLoopbackAddress())
+                            .ifPresent(family -> flow(List.of(family), ProgramWatcher.text(call.address()), call.port())
+                                    .setOpen(open)));
             if (!containerWaits.of(network).isEmpty()) {
                 discovery
                         .mainProgram(network)

@@ -50,12 +50,15 @@ final class CycleFile {
         } catch (DataDirectoryException e) {
             LOG.warn("The cycles of file systems are learned again: {}", e.getMessage());
         }
-        saved.lines().map(LINE::matcher).filter(Matcher::matches).forEach(line -> unclaimed
-                .computeIfAbsent(line.group(4), first -> new ArrayList<>())
-                .add(new Cycles.Trough(
-                        (Math.min(nowMillis, Long.parseLong(line.group(1))) - originMillis) * 1_000_000,
-                        Long.parseLong(line.group(2)),
-                        Long.parseLong(line.group(3)))));
+        saved.lines()
+                .map(LINE::matcher)
+                .filter(Matcher::matches)
+                .forEach(line -> unclaimed
+                        .computeIfAbsent(line.group(4), first -> new ArrayList<>())
+                        .add(new Cycles.Trough(
+                                (Math.min(nowMillis, Long.parseLong(line.group(1))) - originMillis) * 1_000_000,
+                                Long.parseLong(line.group(2)),
+                                Long.parseLong(line.group(3)))));
     }
 
     /** Gives mounts their stored cycles when they first appear, and stores what has changed. */

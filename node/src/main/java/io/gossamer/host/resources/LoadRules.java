@@ -149,9 +149,11 @@ final class LoadRules {
     private HostCondition.Builder describeMemory(double used) {
         String summary = node + " is running out of memory (" + Phrases.percent(used) + " used)";
         HostCondition.Builder condition = HostRule.HOST_MEMORY.condition("", node, summary);
-        culprits.top(Culprits.Resource.MEMORY).ifPresent(largest -> condition
-                .setSummary(summary + "; " + largest.program() + " uses the most, " + Phrases.bytes(largest.amount()))
-                .putLabels(HostRule.PROGRAMS_LABEL, largest.program()));
+        culprits.top(Culprits.Resource.MEMORY)
+                .ifPresent(largest -> condition
+                        .setSummary(summary + "; " + largest.program() + " uses the most, "
+                                + Phrases.bytes(largest.amount()))
+                        .putLabels(HostRule.PROGRAMS_LABEL, largest.program()));
         return condition;
     }
 

@@ -67,9 +67,10 @@ final class Mounts {
             List<Mount> all = Mount.parse(mountinfo);
             List<Mount> mounts = all.subList(0, Math.min(Mount.MOUNTS_MAX, all.size()));
             leftOut = all.size() - mounts.size();
-            states.values().removeIf(state -> mounts.stream()
-                    .noneMatch(mount -> mount.path().equals(state.mount.path())
-                            && mount.device().equals(state.mount.device())));
+            states.values()
+                    .removeIf(state -> mounts.stream()
+                            .noneMatch(mount -> mount.path().equals(state.mount.path())
+                                    && mount.device().equals(state.mount.device())));
             mounts.forEach(mount -> states.computeIfAbsent(mount.path(), path -> new State(mount)).mount = mount);
         }
         long deadline = System.nanoTime() + WAIT_NANOS;

@@ -81,8 +81,11 @@ public final class ResourceWatcher {
                 mount -> MountUsage.read(
                         mount, root, dataDirectory, () -> new ProcFiles(procfs).text("self/mountinfo")));
         cycles = new CycleFile(dataDirectory, clock.monotonicNanos(), clock.wallMillis());
-        disks = new DiskRules(node, conditions, programs::serversWithFiles, path -> programs.pods()
-                .workloadsOn(root, path));
+        disks = new DiskRules(
+                node,
+                conditions,
+                programs::serversWithFiles,
+                path -> programs.pods().workloadsOn(root, path));
         load = new LoadRules(node, conditions, new ProgramCulprits());
         clockCheck = new ClockCheck(
                 ProcFiles.numberAfter(proc.text("self/status"), "Seccomp:").orElse(1) == 0);

@@ -155,12 +155,14 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
                 Permission.PEER,
                 (request, caller) -> forgetLocal(request));
         if (enabled) {
-            hosts.samples().subscribe(sample -> running()
-                    .ifPresent(all -> all.resources().add(sample)));
+            hosts.samples()
+                    .subscribe(
+                            sample -> running().ifPresent(all -> all.resources().add(sample)));
             hosts.setMounts(
                     () -> running().map(all -> all.resources().fullestMounts()).orElse(List.of()));
-            links.windows().subscribe(window -> running()
-                    .ifPresent(all -> all.resources().observe(window)));
+            links.windows()
+                    .subscribe(
+                            window -> running().ifPresent(all -> all.resources().observe(window)));
             registry.addProblems(() -> running().stream()
                     .flatMap(all ->
                             Stream.concat(all.programs().failure().stream(), all.resources().problems().stream()))

@@ -65,9 +65,14 @@ record LokiApi(LogQueries queries, QueryRoutes pool, Clock clock) {
 
     private void add(HttpRoutes routes, String path, Function<LokiRequest, HttpReply> endpoint) {
         for (HttpMethod method : List.of(HttpMethod.GET, HttpMethod.POST)) {
-            routes.add(method, PREFIX + path, Permission.READ, call -> pool.submit(
-                                    ReadMemory.Lane.LOG_SCAN, budget -> endpoint.apply(new LokiRequest(call, clock)))
-                            .exceptionally(thrown -> failed(call, thrown)))
+            routes.add(
+                            method,
+                            PREFIX + path,
+                            Permission.READ,
+                            call -> pool.submit(
+                                            ReadMemory.Lane.LOG_SCAN,
+                                            budget -> endpoint.apply(new LokiRequest(call, clock)))
+                                    .exceptionally(thrown -> failed(call, thrown)))
                     .endsWithClient()
                     .admit(BodyAdmission.upTo(4 * LogLimits.LENGTH_MAX));
         }

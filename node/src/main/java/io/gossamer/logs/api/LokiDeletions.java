@@ -34,9 +34,13 @@ public record LokiDeletions(
 
     public void register(HttpRoutes routes) {
         for (HttpMethod method : List.of(HttpMethod.POST, HttpMethod.PUT)) {
-            routes.add(method, PATH, Permission.ADMIN, call -> CompletableFuture.completedFuture(call)
-                    .thenCompose(this::delete)
-                    .exceptionally(thrown -> LokiApi.failed(call, thrown)));
+            routes.add(
+                    method,
+                    PATH,
+                    Permission.ADMIN,
+                    call -> CompletableFuture.completedFuture(call)
+                            .thenCompose(this::delete)
+                            .exceptionally(thrown -> LokiApi.failed(call, thrown)));
         }
         routes.add(HttpMethod.GET, PATH, Permission.READ, call -> lister.get().thenApply(LokiDeletions::list));
     }

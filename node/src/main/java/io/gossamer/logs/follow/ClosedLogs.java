@@ -159,9 +159,11 @@ final class ClosedLogs {
 
     /** A regular file, whether this user or only the helper can see it. */
     Optional<FileInfo> info(Path path) {
-        return FileInfo.of(path).or(() -> lookUpHidden(path)
-                .map(logs::get)
-                .map(log -> new FileInfo(path, log.key(), log.size(), FileTime.fromMillis(log.modifiedMillis()))));
+        return FileInfo.of(path)
+                .or(() -> lookUpHidden(path)
+                        .map(logs::get)
+                        .map(log ->
+                                new FileInfo(path, log.key(), log.size(), FileTime.fromMillis(log.modifiedMillis()))));
     }
 
     private Optional<String> lookUpHidden(Path path) {

@@ -100,8 +100,11 @@ public final class HostLogsModule implements NodeModule {
                         host, context.config().section(HostLogsConfig.SECTION).discover())
                 : host);
         registry.addProblems(() -> failures);
-        hostWatch.warnIfBlind("logs", () -> failures.stream().findFirst().or(() -> Optional.ofNullable(follower)
-                .flatMap(LogFollower::journalProblem)));
+        hostWatch.warnIfBlind(
+                "logs",
+                () -> failures.stream()
+                        .findFirst()
+                        .or(() -> Optional.ofNullable(follower).flatMap(LogFollower::journalProblem)));
         registry.addProblems(
                 () -> Optional.ofNullable(follower).map(LogFollower::problems).orElse(List.of()));
         registry.addProblems(() -> Optional.ofNullable(syslog).flatMap(SyslogListener::problem).stream()

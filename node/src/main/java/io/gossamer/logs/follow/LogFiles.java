@@ -109,8 +109,9 @@ final class LogFiles implements Closeable {
                     found.get().file(),
                     BinaryOperator.maxBy(Comparator.comparing(FileInfo::modified)));
         }
-        List.copyOf(files.values()).forEach(file -> Optional.ofNullable(newestByLog.remove(file.position.getPath()))
-                .ifPresent(newest -> followMissedRotations(file, newest, nowNanos)));
+        List.copyOf(files.values())
+                .forEach(file -> Optional.ofNullable(newestByLog.remove(file.position.getPath()))
+                        .ifPresent(newest -> followMissedRotations(file, newest, nowNanos)));
     }
 
     /** Follows the files that were both begun and rotated away while the daemon was stopped. */

@@ -101,12 +101,13 @@ final class StandardLogs {
                 addFromOtherDirectories(name, search, patterns);
             }
         }
-        Stream<String> own = WorkloadName.instanceOf(program.getName()).stream().flatMap(instance -> patterns.stream()
-                .flatMap(pattern -> search.expand(pattern, (directory, unreadable) -> {}).stream())
-                .filter(file -> isOfInstance(file, instance))
-                .map(FileNames::text)
-                .filter(PLAIN_PATH.asMatchPredicate())
-                .limit(PATTERNS_MAX));
+        Stream<String> own = WorkloadName.instanceOf(program.getName()).stream()
+                .flatMap(instance -> patterns.stream()
+                        .flatMap(pattern -> search.expand(pattern, (directory, unreadable) -> {}).stream())
+                        .filter(file -> isOfInstance(file, instance))
+                        .map(FileNames::text)
+                        .filter(PLAIN_PATH.asMatchPredicate())
+                        .limit(PATTERNS_MAX));
         return Stream.concat(patterns.stream().limit(PATTERNS_MAX), own)
                 .distinct()
                 .toList();

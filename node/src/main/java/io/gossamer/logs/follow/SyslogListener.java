@@ -248,12 +248,13 @@ final class SyslogListener implements Closeable {
 
     /** Any thread. */
     Optional<String> problem() {
-        return Optional.of(problem).filter(text -> !text.isEmpty()).or(() -> overload.filter(
-                        latest -> latest.untilNanos() - clock.monotonicNanos() > 0)
-                .map(latest -> "Syslog arrives faster than it is read, mostly from " + latest.sender()
-                        + ". TCP senders wait, and "
-                        + (latest.unread() ? "any UDP message may be lost" : "routine UDP messages are dropped")
-                        + ". Log less, or raise host.logs.cpu_percent."));
+        return Optional.of(problem)
+                .filter(text -> !text.isEmpty())
+                .or(() -> overload.filter(latest -> latest.untilNanos() - clock.monotonicNanos() > 0)
+                        .map(latest -> "Syslog arrives faster than it is read, mostly from " + latest.sender()
+                                + ". TCP senders wait, and "
+                                + (latest.unread() ? "any UDP message may be lost" : "routine UDP messages are dropped")
+                                + ". Log less, or raise host.logs.cpu_percent."));
     }
 
     @Override

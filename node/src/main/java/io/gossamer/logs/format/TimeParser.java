@@ -74,29 +74,28 @@ final class TimeParser {
         }
         int start = in.at;
         int number = in.number(1, 6);
-        boolean read =
-                switch (in.at - start) {
-                    case 0 -> readMonthFirst();
-                    case 1, 2 -> {
-                        day = number;
-                        month = in.skipOneOf("/- ") ? readName(MONTHS) : -1;
-                        year = in.skipOneOf("/- ") ? in.number(4, 4) : -1;
-                        yield true;
-                    }
-                    case 4 -> {
-                        year = number;
-                        month = in.skipOneOf("-/.") ? in.number(1, 2) : -1;
-                        day = in.skipOneOf("-/.") ? in.number(1, 2) : -1;
-                        yield true;
-                    }
-                    case 6 -> { // mysqld_safe's 260301
-                        year = 2000 + number / 10_000;
-                        month = number / 100 % 100;
-                        day = number % 100;
-                        yield true;
-                    }
-                    default -> false;
-                };
+        boolean read = switch (in.at - start) {
+            case 0 -> readMonthFirst();
+            case 1, 2 -> {
+                day = number;
+                month = in.skipOneOf("/- ") ? readName(MONTHS) : -1;
+                year = in.skipOneOf("/- ") ? in.number(4, 4) : -1;
+                yield true;
+            }
+            case 4 -> {
+                year = number;
+                month = in.skipOneOf("-/.") ? in.number(1, 2) : -1;
+                day = in.skipOneOf("-/.") ? in.number(1, 2) : -1;
+                yield true;
+            }
+            case 6 -> { // mysqld_safe's 260301
+                year = 2000 + number / 10_000;
+                month = number / 100 % 100;
+                day = number % 100;
+                yield true;
+            }
+            default -> false;
+        };
         return read && month > 0 && day > 0 && in.skipOneOf("Tt :_-,\t");
     }
 

@@ -79,13 +79,22 @@ final class LineFunctions {
         define("upper ToUpper", 1, in -> in.text(0).toUpperCase(Locale.ROOT));
         define("trim TrimSpace", 1, in -> in.text(0).strip());
         define("trimAll", 2, in -> CharMatcher.anyOf(in.text(0)).trimFrom(in.text(1)));
-        define("trimPrefix", 2, in -> in.text(1)
-                .substring(in.text(1).startsWith(in.text(0)) ? in.text(0).length() : 0));
-        define("trimSuffix", 2, in -> in.text(1)
-                .substring(
-                        0,
-                        in.text(1).length()
-                                - (in.text(1).endsWith(in.text(0)) ? in.text(0).length() : 0)));
+        define(
+                "trimPrefix",
+                2,
+                in -> in.text(1)
+                        .substring(
+                                in.text(1).startsWith(in.text(0)) ? in.text(0).length() : 0));
+        define(
+                "trimSuffix",
+                2,
+                in -> in.text(1)
+                        .substring(
+                                0,
+                                in.text(1).length()
+                                        - (in.text(1).endsWith(in.text(0))
+                                                ? in.text(0).length()
+                                                : 0)));
         define("contains", 2, in -> in.text(1).contains(in.text(0)));
         define("hasPrefix", 2, in -> in.text(1).startsWith(in.text(0)));
         define("hasSuffix", 2, in -> in.text(1).endsWith(in.text(0)));
@@ -127,8 +136,10 @@ final class LineFunctions {
         define("date", 2, in -> date(in.text(0), in.time(1).atZone(ZoneId.of("UTC"))));
         define("unixEpoch", 1, in -> in.time(0).getEpochSecond());
         define("unixEpochMillis", 1, in -> in.time(0).toEpochMilli());
-        define("unixEpochNanos", 1, in -> Duration.between(Instant.EPOCH, in.time(0))
-                .toNanos());
+        define(
+                "unixEpochNanos",
+                1,
+                in -> Duration.between(Instant.EPOCH, in.time(0)).toNanos());
     }
 
     private LineFunctions() {}
@@ -140,14 +151,24 @@ final class LineFunctions {
     }
 
     private static void arithmetic(String name, LongBinaryOperator whole, DoubleBinaryOperator real) {
-        ALL.put(name, new TemplateFunction(1, 100, all -> IntStream.range(0, all.size())
-                .mapToLong(new Arguments(all)::whole)
-                .reduce(whole)
-                .orElseThrow()));
-        ALL.put(name + "f", new TemplateFunction(1, 100, all -> IntStream.range(0, all.size())
-                .mapToDouble(new Arguments(all)::number)
-                .reduce(real)
-                .orElseThrow()));
+        ALL.put(
+                name,
+                new TemplateFunction(
+                        1,
+                        100,
+                        all -> IntStream.range(0, all.size())
+                                .mapToLong(new Arguments(all)::whole)
+                                .reduce(whole)
+                                .orElseThrow()));
+        ALL.put(
+                name + "f",
+                new TemplateFunction(
+                        1,
+                        100,
+                        all -> IntStream.range(0, all.size())
+                                .mapToDouble(new Arguments(all)::number)
+                                .reduce(real)
+                                .orElseThrow()));
     }
 
     /** Stops once the result is too long for a template. A negative count means all. */
@@ -180,8 +201,9 @@ final class LineFunctions {
     }
 
     private static String date(String layout, ZonedDateTime time) {
-        return LAYOUT_PART.matcher(layout).replaceAll(part -> DateTimeFormatter.ofPattern(
-                        LAYOUT.get(LAYOUT.indexOf(part.group()) + 1), Locale.US)
-                .format(time));
+        return LAYOUT_PART
+                .matcher(layout)
+                .replaceAll(part -> DateTimeFormatter.ofPattern(LAYOUT.get(LAYOUT.indexOf(part.group()) + 1), Locale.US)
+                        .format(time));
     }
 }

@@ -167,9 +167,11 @@ public final class LogQueries {
                         values.stream().mapToLong(Map.Entry::getValue).sum())
                 .setDistinctValues(values.size())
                 .setCoverage(totals.coverage());
-        values.stream().limit(limit).forEach(each -> reply.addValuesBuilder()
-                .setValue(each.getKey().get(label))
-                .setRecords(each.getValue()));
+        values.stream()
+                .limit(limit)
+                .forEach(each -> reply.addValuesBuilder()
+                        .setValue(each.getKey().get(label))
+                        .setRecords(each.getValue()));
         return reply.build();
     }
 

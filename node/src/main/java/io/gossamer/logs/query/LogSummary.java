@@ -267,8 +267,9 @@ final class LogSummary {
     }
 
     private LogVolume.Builder stepAt(long nanos) {
-        return volume.computeIfAbsent(nanos - Math.floorMod(nanos, stepNanos), start -> LogVolume.newBuilder()
-                .setStart(Timestamps.fromNanos(start)));
+        return volume.computeIfAbsent(
+                nanos - Math.floorMod(nanos, stepNanos),
+                start -> LogVolume.newBuilder().setStart(Timestamps.fromNanos(start)));
     }
 
     private SummarizeLogsReply.Builder reply(int limit) {

@@ -32,8 +32,11 @@ public record AuthenticatedClient(HttpSender http, Supplier<SharedFilesConfig> f
     /** Sends a request with one body after another, over connections that are kept open. The files are read once, now. */
     public Function<ByteString, CompletableFuture<Response>> repeating(
             ScrapeAccess access, Request plain, Duration timeout) {
-        return prepare(access, plain, timeout, connector -> new HttpCall(connector, Set.of(HttpCall.Option.KEEP_BODY))
-                .reusing(http.pool(), access));
+        return prepare(
+                access,
+                plain,
+                timeout,
+                connector -> new HttpCall(connector, Set.of(HttpCall.Option.KEEP_BODY)).reusing(http.pool(), access));
     }
 
     private Function<ByteString, CompletableFuture<Response>> prepare(
@@ -44,8 +47,12 @@ public record AuthenticatedClient(HttpSender http, Supplier<SharedFilesConfig> f
             String name = access.serverName().isEmpty() ? plain.url().host() : access.serverName();
             Optional<Proxy> proxy = access.proxy().select(plain.url());
             ClientTls tls = access.tls(files.get());
-            return body -> http.send(timeout, proxy, tls, connector -> calls.apply(connector)
-                    .send(new Request(plain.method(), plain.url(), headers, body), name));
+            return body -> http.send(
+                    timeout,
+                    proxy,
+                    tls,
+                    connector ->
+                            calls.apply(connector).send(new Request(plain.method(), plain.url(), headers, body), name));
         } catch (IOException | IllegalArgumentException unusable) {
             return body -> CompletableFuture.failedFuture(new NetworkException(String.valueOf(unusable.getMessage())));
         }

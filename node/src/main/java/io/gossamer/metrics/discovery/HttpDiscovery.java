@@ -75,9 +75,13 @@ public final class HttpDiscovery implements DiscoveryType {
         if (entry.get(FOLLOW_REDIRECTS)) {
             options.add(HttpCall.Option.FOLLOW_REDIRECTS);
         }
-        return new Polling(url.origin(), url.toString(), entry.get(REFRESH), clock, () -> client.send(
-                        access, request, TIMEOUT, options)
-                .thenApplyAsync(response -> parse(response, url), parsing));
+        return new Polling(
+                url.origin(),
+                url.toString(),
+                entry.get(REFRESH),
+                clock,
+                () -> client.send(access, request, TIMEOUT, options)
+                        .thenApplyAsync(response -> parse(response, url), parsing));
     }
 
     private static List<TargetGroup> parse(Response response, Url url) {

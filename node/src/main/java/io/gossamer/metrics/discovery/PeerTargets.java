@@ -35,10 +35,12 @@ public final class PeerTargets {
     }
 
     public void register(RpcRegistry rpcs) {
-        rpcs.unary(PromQlShardGrpc.getShareTargetsMethod(), Permission.PEER, (request, caller) -> Optional.ofNullable(
-                        offered.get(request.getSource()))
-                .map(polling -> polling.share(request.getAgeMillisMax()))
-                .orElse(DiscoveredTargets.getDefaultInstance()));
+        rpcs.unary(
+                PromQlShardGrpc.getShareTargetsMethod(),
+                Permission.PEER,
+                (request, caller) -> Optional.ofNullable(offered.get(request.getSource()))
+                        .map(polling -> polling.share(request.getAgeMillisMax()))
+                        .orElse(DiscoveredTargets.getDefaultInstance()));
     }
 
     /** Call it for each job of a planning round. Does not block. */

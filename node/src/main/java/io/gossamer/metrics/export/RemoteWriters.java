@@ -96,9 +96,11 @@ public final class RemoteWriters implements AutoCloseable {
     /** Call it once there is a store. */
     public void start() {
         context.scheduler().every(PERIOD, "remote write", this::dispatch);
-        context.scheduler().every(TRIM_PERIOD, "remote write backlog", () -> context.scheduler()
-                .readers()
-                .submit(this::trim));
+        context.scheduler()
+                .every(
+                        TRIM_PERIOD,
+                        "remote write backlog",
+                        () -> context.scheduler().readers().submit(this::trim));
     }
 
     private Map<String, RemoteWriteConfig.Destination> destinations() {

@@ -78,7 +78,10 @@ record UnsentFeed(
         Map<String, String> external =
                 config.get().section(ScrapeConfig.SECTION).externalLabels();
         AdoptedBacklog.Source source = out -> series.select(
-                List.of(), sinceMillis, Long.MAX_VALUE, (labels, samples) -> RemoteWriteEncoder.parts(samples)
+                List.of(),
+                sinceMillis,
+                Long.MAX_VALUE,
+                (labels, samples) -> RemoteWriteEncoder.parts(samples)
                         .forEach(part -> RemoteWriteEncoder.series(labels, part, destination, external)
                                 .ifPresent(out)));
         try {

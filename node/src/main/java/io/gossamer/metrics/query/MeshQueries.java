@@ -218,32 +218,38 @@ public final class MeshQueries implements AutoCloseable {
         String self = context.config().node().name();
         List<Shard> shards = new ArrayList<>();
         for (Member member : members) {
-            shards.add(new NamedShard(calls.ref(member).getName(), request -> calls.call(
-                            member, PromQlShardGrpc.getEvaluateFragmentMethod(), millis -> request.toBuilder()
-                                    .addAllMissing(ids)
-                                    .setTimeoutMillis(millis)
-                                    .build())
-                    .thenApply(reply -> {
-                        copiesRead.accept(member.name(), reply.getCopiesList());
-                        peerBytes.addAndGet(request.getSerializedSize() + (long) reply.getSerializedSize());
-                        return reply;
-                    })));
+            shards.add(new NamedShard(
+                    calls.ref(member).getName(),
+                    request -> calls.call(
+                                    member,
+                                    PromQlShardGrpc.getEvaluateFragmentMethod(),
+                                    millis -> request.toBuilder()
+                                            .addAllMissing(ids)
+                                            .setTimeoutMillis(millis)
+                                            .build())
+                            .thenApply(reply -> {
+                                copiesRead.accept(member.name(), reply.getCopiesList());
+                                peerBytes.addAndGet(request.getSerializedSize() + (long) reply.getSerializedSize());
+                                return reply;
+                            })));
         }
         if (shards.isEmpty()) {
             SeriesView view = source.view(ids);
             copiesRead.accept(self, view.copies());
             return Engine.query(text, steps, limits(remainingNanos), view.all());
         }
-        shards.add(new NamedShard(self, request -> withinDeadline(
-                        evaluateHere(request.toBuilder()
-                                .addAllMissing(ids)
-                                .setTimeoutMillis(calls.workMillis())
-                                .build()),
-                        calls)
-                .thenApply(reply -> {
-                    copiesRead.accept(self, reply.getCopiesList());
-                    return reply;
-                })));
+        shards.add(new NamedShard(
+                self,
+                request -> withinDeadline(
+                                evaluateHere(request.toBuilder()
+                                        .addAllMissing(ids)
+                                        .setTimeoutMillis(calls.workMillis())
+                                        .build()),
+                                calls)
+                        .thenApply(reply -> {
+                            copiesRead.accept(self, reply.getCopiesList());
+                            return reply;
+                        })));
         // Nodes that hold the same sample must be merged in the same order, whichever is asked.
         shards.sort(Comparator.comparing(Shard::name));
         return Engine.query(text, steps, limits(remainingNanos), shards, overlaps);

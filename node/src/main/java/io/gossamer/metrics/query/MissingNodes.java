@@ -86,13 +86,14 @@ final class MissingNodes {
     QueryResult annotate(QueryResult result, Predicate<String> wanted) {
         List<String> warnings = new ArrayList<>(result.warnings());
         List<String> infos = new ArrayList<>(result.infos());
-        reasons.keySet().forEach(member -> copyOf(member).ifPresent(copy -> {
-            infos.add("node " + member.name() + " does not answer, so its copy was read");
-            if (copy.getSinceMillis() > 0) {
-                warnings.add("the copy of node " + member.name() + " has no samples before "
-                        + Instant.ofEpochMilli(copy.getSinceMillis()));
-            }
-        }));
+        reasons.keySet()
+                .forEach(member -> copyOf(member).ifPresent(copy -> {
+                    infos.add("node " + member.name() + " does not answer, so its copy was read");
+                    if (copy.getSinceMillis() > 0) {
+                        warnings.add("the copy of node " + member.name() + " has no samples before "
+                                + Instant.ofEpochMilli(copy.getSinceMillis()));
+                    }
+                }));
         return new QueryResult(
                 result.type(),
                 result.series(),

@@ -88,14 +88,19 @@ public final class PrometheusApi {
     }
 
     private void add(HttpRoutes routes, HttpMethod method, String path, Function<Request, HttpReply> endpoint) {
-        routes.add(method, PREFIX + path, Permission.READ, call -> CompletableFuture.completedFuture(call)
-                        .thenApply(ApiParameters::new)
-                        .thenApply(parameters -> new Request(
-                                call,
-                                parameters,
-                                queries.countDown(parameters.duration("timeout").orElse(Long.MAX_VALUE))))
-                        .thenCompose(request -> queries.submit(() -> endpoint.apply(request)))
-                        .exceptionally(failure -> failed(call, failure)))
+        routes.add(
+                        method,
+                        PREFIX + path,
+                        Permission.READ,
+                        call -> CompletableFuture.completedFuture(call)
+                                .thenApply(ApiParameters::new)
+                                .thenApply(parameters -> new Request(
+                                        call,
+                                        parameters,
+                                        queries.countDown(
+                                                parameters.duration("timeout").orElse(Long.MAX_VALUE))))
+                                .thenCompose(request -> queries.submit(() -> endpoint.apply(request)))
+                                .exceptionally(failure -> failed(call, failure)))
                 .admit(BodyAdmission.upTo(FORM_BYTES_MAX));
     }
 

@@ -60,9 +60,11 @@ final class Evaluation {
             if (reply.containsResults(task)) {
                 results.put(node, reply.getResultsOrThrow(task));
                 holders.add(source(node));
-                reply.getResultsOrThrow(task).getPartitionsList().forEach(value -> holdersByPartition
-                        .computeIfAbsent(value, first -> new HashSet<>())
-                        .add(source(node)));
+                reply.getResultsOrThrow(task)
+                        .getPartitionsList()
+                        .forEach(value -> holdersByPartition
+                                .computeIfAbsent(value, first -> new HashSet<>())
+                                .add(source(node)));
             }
         });
         List<String> silent = round.silent()

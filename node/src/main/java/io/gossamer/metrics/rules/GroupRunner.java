@@ -111,9 +111,12 @@ final class GroupRunner {
         problems.clear();
         missing.clear();
         repeats = 0;
-        environment.nodes().lastBatch(group.name()).ifPresent(last -> states.stream()
-                .filter(state -> state.holdings.equals(Holdings.UNKNOWN))
-                .forEach(state -> state.holdings = Holdings.inherited(state, last, time)));
+        environment
+                .nodes()
+                .lastBatch(group.name())
+                .ifPresent(last -> states.stream()
+                        .filter(state -> state.holdings.equals(Holdings.UNKNOWN))
+                        .forEach(state -> state.holdings = Holdings.inherited(state, last, time)));
         if (late) {
             problems.add("evaluations were skipped, because they take longer than the interval");
         }

@@ -146,8 +146,11 @@ final class Recorder {
         for (String rule : abandoned(groups, nowMillis)) {
             Written last = written.get(rule);
             if (last != null) {
-                end(rule, last.abandonedAt(), series -> written.values().stream()
-                        .anyMatch(other -> other.series().contains(series)));
+                end(
+                        rule,
+                        last.abandonedAt(),
+                        series -> written.values().stream()
+                                .anyMatch(other -> other.series().contains(series)));
             }
         }
     }

@@ -118,31 +118,32 @@ final class RuleListing {
     /** The rows that {@code gossamer rules} adds to the built-in rules. */
     static List<RuleStatus> rows(RuleGroupsReply reply) {
         List<RuleStatus> rows = new ArrayList<>();
-        reply.getGroupsList().forEach(group -> group.getRulesList().forEach(rule -> {
-            Map<String, String> parameters = new TreeMap<>(Map.of(
-                    "group", group.getName(),
-                    "type", rule.getType(),
-                    "source", rule.getSource(),
-                    "runs_on", rule.getPerNode() ? "each node" : "leader",
-                    "health", rule.getHealth(),
-                    "pending", Integer.toString(rule.getPending()),
-                    "firing", Integer.toString(rule.getFiring()),
-                    "error", rule.getError(),
-                    "warning", reply.getWarningsCount() > 0 ? reply.getWarnings(0) : rule.getWarning()));
-            parameters.values().removeIf(String::isEmpty);
-            rows.add(RuleStatus.newBuilder()
-                    .setName(rule.getName())
-                    .setSeverity(
-                            rule.getType().equals("recording")
-                                    ? ""
-                                    : RuleAlerts.severity(rule.getLabelsOrDefault("severity", "")))
-                    .setForSeconds(rule.getForSeconds())
-                    .setKeepFiringForSeconds(rule.getKeepFiringForSeconds())
-                    .putAllParameters(parameters)
-                    .setEnabled(true)
-                    .setHelp(rule.getQuery())
-                    .build());
-        }));
+        reply.getGroupsList()
+                .forEach(group -> group.getRulesList().forEach(rule -> {
+                    Map<String, String> parameters = new TreeMap<>(Map.of(
+                            "group", group.getName(),
+                            "type", rule.getType(),
+                            "source", rule.getSource(),
+                            "runs_on", rule.getPerNode() ? "each node" : "leader",
+                            "health", rule.getHealth(),
+                            "pending", Integer.toString(rule.getPending()),
+                            "firing", Integer.toString(rule.getFiring()),
+                            "error", rule.getError(),
+                            "warning", reply.getWarningsCount() > 0 ? reply.getWarnings(0) : rule.getWarning()));
+                    parameters.values().removeIf(String::isEmpty);
+                    rows.add(RuleStatus.newBuilder()
+                            .setName(rule.getName())
+                            .setSeverity(
+                                    rule.getType().equals("recording")
+                                            ? ""
+                                            : RuleAlerts.severity(rule.getLabelsOrDefault("severity", "")))
+                            .setForSeconds(rule.getForSeconds())
+                            .setKeepFiringForSeconds(rule.getKeepFiringForSeconds())
+                            .putAllParameters(parameters)
+                            .setEnabled(true)
+                            .setHelp(rule.getQuery())
+                            .build());
+                }));
         return rows;
     }
 }

@@ -117,10 +117,12 @@ final class RuleNodes implements Nodes {
                 .clearMissing()
                 .addAllMissing(presence.justDeparted())
                 .addAllMissing(Stream.concat(
-                                round.down().stream(), round.gone().stream().filter(node -> membership
-                                        .view()
-                                        .member(NodeId.parse(node.getId()))
-                                        .isPresent()))
+                                round.down().stream(),
+                                round.gone().stream()
+                                        .filter(node -> membership
+                                                .view()
+                                                .member(NodeId.parse(node.getId()))
+                                                .isPresent()))
                         .map(NodeRef::getId)
                         .toList())
                 .build();
@@ -196,8 +198,9 @@ final class RuleNodes implements Nodes {
                                                 context.clock().monotonicNanos() - member.stateSinceNanos())));
             }
         }
-        departures.keySet().forEach(id -> round.gone()
-                .add(membership.directory().ref(id)));
+        departures
+                .keySet()
+                .forEach(id -> round.gone().add(membership.directory().ref(id)));
         return up;
     }
 

@@ -162,9 +162,11 @@ final class RuleShard {
                             !copied.isEmpty() && copied.contains(Labels.fingerprint(labels.get(task.getPartition()))));
             return;
         }
-        found.stream().limit(RuleLimits.ALERTS_PER_RULE_MAX + 1).forEach(each -> result.addSamplesBuilder()
-                .putAllLabels(each.labels().toMap())
-                .setValue(each.samples().value(0)));
+        found.stream()
+                .limit(RuleLimits.ALERTS_PER_RULE_MAX + 1)
+                .forEach(each -> result.addSamplesBuilder()
+                        .putAllLabels(each.labels().toMap())
+                        .setValue(each.samples().value(0)));
     }
 
     static void checkLimit(int limit, int size) {

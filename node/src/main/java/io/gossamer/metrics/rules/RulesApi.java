@@ -56,24 +56,27 @@ final class RulesApi {
 
     private static void add(
             HttpRoutes routes, RuleListing listing, String path, BiFunction<HttpCall, RuleGroupsReply, Object> data) {
-        routes.add(HttpMethod.GET, "/prometheus/api/v1/" + path, Permission.READ, call -> listing.groups(
-                        RuleGroupsRequest.newBuilder()
+        routes.add(
+                HttpMethod.GET,
+                "/prometheus/api/v1/" + path,
+                Permission.READ,
+                call -> listing.groups(RuleGroupsRequest.newBuilder()
                                 .setWithAlerts(!call.parameter("exclude_alerts")
                                         .orElse("")
                                         .equals("true"))
                                 .build())
-                .thenApply(reply -> {
-                    List<String> warnings = new ArrayList<>(reply.getWarningsList());
-                    Stream.of("match[]", "group_limit")
-                            .filter(call.parameters()::containsKey)
-                            .forEach(name -> warnings.add("the parameter " + name + " is not supported"));
-                    Map<String, Object> body =
-                            new TreeMap<>(Map.of("status", "success", "data", data.apply(call, reply)));
-                    if (!warnings.isEmpty()) {
-                        body.put("warnings", warnings);
-                    }
-                    return HttpReply.json(JSON.toJson(body));
-                }));
+                        .thenApply(reply -> {
+                            List<String> warnings = new ArrayList<>(reply.getWarningsList());
+                            Stream.of("match[]", "group_limit")
+                                    .filter(call.parameters()::containsKey)
+                                    .forEach(name -> warnings.add("the parameter " + name + " is not supported"));
+                            Map<String, Object> body =
+                                    new TreeMap<>(Map.of("status", "success", "data", data.apply(call, reply)));
+                            if (!warnings.isEmpty()) {
+                                body.put("warnings", warnings);
+                            }
+                            return HttpReply.json(JSON.toJson(body));
+                        }));
     }
 
     private static boolean isWanted(HttpCall call, String parameter, String value) {

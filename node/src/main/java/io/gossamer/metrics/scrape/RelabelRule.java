@@ -111,8 +111,9 @@ public record RelabelRule(
             case "labeldrop", "labelkeep" ->
                 labels.keySet().removeIf(name -> regex.matches(name) == action.equals("labeldrop"));
             case "labelmap" ->
-                new TreeMap<>(labels).forEach((name, text) -> expand(replacement, name)
-                        .ifPresent(mapped -> labels.put(mapped, text)));
+                new TreeMap<>(labels)
+                        .forEach((name, text) ->
+                                expand(replacement, name).ifPresent(mapped -> labels.put(mapped, text)));
             case "lowercase" -> labels.put(target, value.toLowerCase(Locale.ROOT));
             case "uppercase" -> labels.put(target, value.toUpperCase(Locale.ROOT));
             case "hashmod" -> labels.put(target, Long.toString(Long.remainderUnsigned(hash(value), modulus)));

@@ -218,9 +218,16 @@ final class ScrapeLoop {
             Request request = new Request("GET", target.url(), headers, ByteString.EMPTY);
             IntPredicate reserve = bytes -> memory.take(bytes, RESPONSE_BYTES_MAX);
             Optional<Proxy> proxy = target.job().access().proxy().select(target.url());
-            return environment.http().send(target.timeout(), proxy, tls, connector -> new HttpCall(
-                            connector, options, reserve)
-                    .send(request, name.isEmpty() ? request.url().host() : name));
+            return environment
+                    .http()
+                    .send(
+                            target.timeout(),
+                            proxy,
+                            tls,
+                            connector -> new HttpCall(connector, options, reserve)
+                                    .send(
+                                            request,
+                                            name.isEmpty() ? request.url().host() : name));
         } catch (IOException | IllegalArgumentException unusable) {
             return CompletableFuture.failedFuture(new NetworkException(String.valueOf(unusable.getMessage())));
         }

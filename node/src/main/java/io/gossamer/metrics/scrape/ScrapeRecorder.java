@@ -209,10 +209,12 @@ final class ScrapeRecorder {
 
     private Labels relabel(Map<String, String> labels, String type) {
         String bound = type.equals("histogram") ? "le" : type.equals("summary") ? "quantile" : "";
-        labels.computeIfPresent(bound, (name, text) -> Formats.parse(text).stream()
-                .mapToObj(Formats::bound)
-                .findAny()
-                .orElse(text));
+        labels.computeIfPresent(
+                bound,
+                (name, text) -> Formats.parse(text).stream()
+                        .mapToObj(Formats::bound)
+                        .findAny()
+                        .orElse(text));
         // An honoured label that is empty keeps the target's away, as the Pushgateway needs.
         labels.values().removeIf(value -> value.isEmpty() && !target.job().honorLabels());
         target.labels().toMap().forEach((name, value) -> {

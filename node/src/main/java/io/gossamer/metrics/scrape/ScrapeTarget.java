@@ -89,9 +89,9 @@ record ScrapeTarget(ScrapeJob job, Url url, Labels labels, Duration interval, Du
             }
         });
         StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
-        parameters.forEach(
-                (name, values) -> values.forEach(value -> query.add(URLEncoder.encode(name, StandardCharsets.UTF_8)
-                        + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8))));
+        parameters.forEach((name, values) ->
+                values.forEach(value -> query.add(URLEncoder.encode(name, StandardCharsets.UTF_8) + "="
+                        + URLEncoder.encode(value, StandardCharsets.UTF_8))));
         String path =
                 labels.getOrDefault("__metrics_path__", "").replace("?", "%3F").replace("#", "%23");
         return Url.http(labels.getOrDefault("__scheme__", "http") + "://" + address + (path.startsWith("/") ? "" : "/")

@@ -300,11 +300,13 @@ public final class Scraper implements AutoCloseable {
     private LocalTargets describeLocal() {
         LocalTargets.Builder local = LocalTargets.newBuilder();
         Stream.concat(last.local.stream(), last.sole.stream())
-                .forEach(key -> Optional.ofNullable(last.mine.get(key)).ifPresent(target -> local.addTargetsBuilder()
-                        .addAllLabels(
-                                List.of(target.labels().with(Labels.NAME, "up").toArray()))
-                        .setIntervalMillis(target.interval().toMillis())
-                        .setRemoteJob(last.sole.contains(key) ? target.job().name() : "")));
+                .forEach(key -> Optional.ofNullable(last.mine.get(key))
+                        .ifPresent(target -> local.addTargetsBuilder()
+                                .addAllLabels(List.of(
+                                        target.labels().with(Labels.NAME, "up").toArray()))
+                                .setIntervalMillis(target.interval().toMillis())
+                                .setRemoteJob(
+                                        last.sole.contains(key) ? target.job().name() : "")));
         return local.build();
     }
 

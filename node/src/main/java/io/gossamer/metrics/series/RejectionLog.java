@@ -64,25 +64,23 @@ final class RejectionLog {
     }
 
     static String describe(Rejection rejection, long count, SeriesLimits limits) {
-        String cause =
-                switch (rejection.reason()) {
-                    case TOO_OLD -> "they are older than metrics.retention; check the sender's clock";
-                    case TOO_NEW ->
-                        "they are over " + SeriesLimits.FUTURE_MAX.toMinutes()
-                                + " minutes in the future; check the sender's clock";
-                    case INVALID_LABELS ->
-                        "a series needs 1 to " + SeriesLimits.LABELS_MAX + " named labels, of at most "
-                                + SeriesLimits.LABEL_CHARACTERS_MAX + " characters in all";
-                    case TOO_LARGE ->
-                        "a histogram may take at most " + SeriesLimits.PAYLOAD_BYTES_MAX + " bytes; use fewer buckets";
-                    case INVALID_HISTOGRAM -> "a histogram has a negative count or impossible buckets";
-                    case SOURCE_LIMIT ->
-                        "the job has reached the limit of " + limits.sourceSeriesMax()
-                                + " series; remove a label with many values, or raise metrics.series_per_job_max";
-                    case SERIES_LIMIT ->
-                        "this node has reached the limit of " + limits.seriesMax()
-                                + " series; raise metrics.series_max";
-                };
+        String cause = switch (rejection.reason()) {
+            case TOO_OLD -> "they are older than metrics.retention; check the sender's clock";
+            case TOO_NEW ->
+                "they are over " + SeriesLimits.FUTURE_MAX.toMinutes()
+                        + " minutes in the future; check the sender's clock";
+            case INVALID_LABELS ->
+                "a series needs 1 to " + SeriesLimits.LABELS_MAX + " named labels, of at most "
+                        + SeriesLimits.LABEL_CHARACTERS_MAX + " characters in all";
+            case TOO_LARGE ->
+                "a histogram may take at most " + SeriesLimits.PAYLOAD_BYTES_MAX + " bytes; use fewer buckets";
+            case INVALID_HISTOGRAM -> "a histogram has a negative count or impossible buckets";
+            case SOURCE_LIMIT ->
+                "the job has reached the limit of " + limits.sourceSeriesMax()
+                        + " series; remove a label with many values, or raise metrics.series_per_job_max";
+            case SERIES_LIMIT ->
+                "this node has reached the limit of " + limits.seriesMax() + " series; raise metrics.series_max";
+        };
         String job = rejection.source().isEmpty()
                 ? "without a job"
                 : "of job " + Formats.quote(Escape.truncate(rejection.source(), 100));

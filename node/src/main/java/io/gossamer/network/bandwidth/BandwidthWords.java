@@ -66,9 +66,13 @@ public final class BandwidthWords {
     public Optional<LinkBandwidth> of(NodeId peer) {
         long nowNanos = with.clock().monotonicNanos();
         LinkBandwidth.Builder known = LinkBandwidth.newBuilder();
-        with.view().get().member(peer).flatMap(Instruments::addressOf).ifPresent(host -> with.passive()
-                .traffic(host)
-                .ifPresent(traffic -> known.setTraffic(traffic(traffic, host, nowNanos))));
+        with.view()
+                .get()
+                .member(peer)
+                .flatMap(Instruments::addressOf)
+                .ifPresent(host -> with.passive()
+                        .traffic(host)
+                        .ifPresent(traffic -> known.setTraffic(traffic(traffic, host, nowNanos))));
         with.latest().capacity(peer).ifPresent(result -> known.setCapacity(capacity(result, nowNanos)));
         with.latest().throughput(peer).ifPresent(result -> known.setThroughput(throughput(result, nowNanos)));
         boolean none = !known.hasTraffic() && !known.hasCapacity() && !known.hasThroughput();

@@ -56,9 +56,12 @@ public final class InstrumentService {
         if (isSelf(node)) {
             return CompletableFuture.completedFuture(new BandwidthWords(with).all());
         }
-        return ask(node, readTimeoutMillis(), answer -> InstrumentsGrpc.newStub(with.channel(id(node)))
-                .withDeadlineAfter(readTimeoutMillis(), TimeUnit.MILLISECONDS)
-                .bandwidth(BandwidthRequest.getDefaultInstance(), answer));
+        return ask(
+                node,
+                readTimeoutMillis(),
+                answer -> InstrumentsGrpc.newStub(with.channel(id(node)))
+                        .withDeadlineAfter(readTimeoutMillis(), TimeUnit.MILLISECONDS)
+                        .bandwidth(BandwidthRequest.getDefaultInstance(), answer));
     }
 
     private CompletableFuture<InterfacesReply> interfaces(InterfacesRequest request) {
@@ -67,9 +70,12 @@ public final class InstrumentService {
             return CompletableFuture.completedFuture(
                     interfaces.read().setNode(node).build());
         }
-        return ask(node, readTimeoutMillis(), answer -> InstrumentsGrpc.newStub(with.channel(id(node)))
-                .withDeadlineAfter(readTimeoutMillis(), TimeUnit.MILLISECONDS)
-                .interfaces(InterfacesRequest.getDefaultInstance(), answer));
+        return ask(
+                node,
+                readTimeoutMillis(),
+                answer -> InstrumentsGrpc.newStub(with.channel(id(node)))
+                        .withDeadlineAfter(readTimeoutMillis(), TimeUnit.MILLISECONDS)
+                        .interfaces(InterfacesRequest.getDefaultInstance(), answer));
     }
 
     /** Rates of interfaces take half a second to measure. */
@@ -79,11 +85,12 @@ public final class InstrumentService {
 
     CompletableFuture<CapacityReply> capacity(CapacityRequest request) {
         Ends ends = with.ends(request.getFrom(), request.getTo());
-        return measure(ends, MeasureOrder.Kind.TRAIN, 0).thenApply(reply -> CapacityReply.newBuilder()
-                .setFrom(ends.from())
-                .setTo(ends.to())
-                .setCapacity(reply.getCapacity())
-                .build());
+        return measure(ends, MeasureOrder.Kind.TRAIN, 0)
+                .thenApply(reply -> CapacityReply.newBuilder()
+                        .setFrom(ends.from())
+                        .setTo(ends.to())
+                        .setCapacity(reply.getCapacity())
+                        .build());
     }
 
     private CompletableFuture<ThroughputReply> throughput(ThroughputRequest request) {
@@ -92,11 +99,12 @@ public final class InstrumentService {
         if (!(seconds >= 1) || seconds > ThroughputRun.SECONDS_MAX) { // true for NaN
             throw CallFailure.invalid("invalid seconds: " + seconds, "use 1 to 10");
         }
-        return measure(ends, MeasureOrder.Kind.BULK, seconds).thenApply(reply -> ThroughputReply.newBuilder()
-                .setFrom(ends.from())
-                .setTo(ends.to())
-                .setThroughput(reply.getThroughput())
-                .build());
+        return measure(ends, MeasureOrder.Kind.BULK, seconds)
+                .thenApply(reply -> ThroughputReply.newBuilder()
+                        .setFrom(ends.from())
+                        .setTo(ends.to())
+                        .setThroughput(reply.getThroughput())
+                        .build());
     }
 
     private CompletableFuture<MeasureReply> measure(Ends ends, MeasureOrder.Kind kind, double seconds) {
@@ -111,7 +119,9 @@ public final class InstrumentService {
                 .setSeconds(seconds)
                 .build();
         return ask(
-                ends.from(), MEASURE_SECONDS * 1000, answer -> InstrumentPeerGrpc.newStub(with.channel(ends.fromId()))
+                ends.from(),
+                MEASURE_SECONDS * 1000,
+                answer -> InstrumentPeerGrpc.newStub(with.channel(ends.fromId()))
                         .withDeadlineAfter(MEASURE_SECONDS, TimeUnit.SECONDS)
                         .measure(with.orders().measure(ends.fromId(), order), answer));
     }

@@ -145,8 +145,9 @@ public final class EstimateAnswers {
             measured.get().ageSeconds().ifPresent(near::setAgeSeconds);
             return Optional.of(near.build());
         }
-        return estimates.between(node, member.id()).map(estimate -> near.setEstimated(estimate)
-                .build());
+        return estimates
+                .between(node, member.id())
+                .map(estimate -> near.setEstimated(estimate).build());
     }
 
     private static double seconds(NearNode near) {

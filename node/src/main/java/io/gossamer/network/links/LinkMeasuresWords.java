@@ -31,8 +31,9 @@ public final class LinkMeasuresWords {
             rtt.p90().ifPresent(p90 -> measures.setRttP90Seconds(p90 / NANOS));
             rtt.p99().ifPresent(p99 -> measures.setRttP99Seconds(p99 / NANOS));
         });
-        summary.ipdv().ifPresent(ipdv -> measures.setIpdvP50Seconds(ipdv.p50() / NANOS)
-                .setIpdvMaxSeconds(ipdv.max() / NANOS));
+        summary.ipdv()
+                .ifPresent(
+                        ipdv -> measures.setIpdvP50Seconds(ipdv.p50() / NANOS).setIpdvMaxSeconds(ipdv.max() / NANOS));
         summary.traits()
                 .mtu()
                 .ifPresent(mtu -> measures.setPathMtu(PathMtu.newBuilder()
@@ -70,10 +71,11 @@ public final class LinkMeasuresWords {
             return Optional.empty();
         }
         LinkMeasures.Builder measures = counts(running.counts());
-        running.rtt().ifPresent(rtt -> measures.setStampMethod(method(running.kernelStamps()))
-                .setRttMinSeconds(rtt.min() / NANOS)
-                .setRttP50Seconds(rtt.p50() / NANOS)
-                .setRttMaxSeconds(rtt.max() / NANOS));
+        running.rtt()
+                .ifPresent(rtt -> measures.setStampMethod(method(running.kernelStamps()))
+                        .setRttMinSeconds(rtt.min() / NANOS)
+                        .setRttP50Seconds(rtt.p50() / NANOS)
+                        .setRttMaxSeconds(rtt.max() / NANOS));
         return Optional.of(measures.build());
     }
 

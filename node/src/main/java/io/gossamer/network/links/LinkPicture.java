@@ -72,8 +72,11 @@ public final class LinkPicture {
             }
             SortedMap<NodeId, KnownLink> known = new TreeMap<>();
             Optional.ofNullable(rows.get(origin)).ifPresent(row -> putBands(known, row, now, rowStale));
-            matrix.forEachOf(origin, now, (link, cell) -> ofSummary(link, cell, known.get(link.to()))
-                    .ifPresent(better -> known.put(link.to(), better)));
+            matrix.forEachOf(
+                    origin,
+                    now,
+                    (link, cell) -> ofSummary(link, cell, known.get(link.to()))
+                            .ifPresent(better -> known.put(link.to(), better)));
             for (OwnLink link : heard.own()) {
                 if (link.link().from().equals(origin)) {
                     known.put(link.link().to(), ofOwn(link, now));

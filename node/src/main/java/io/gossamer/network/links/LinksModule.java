@@ -188,8 +188,10 @@ public final class LinksModule implements NodeModule {
         scheduler.every(TICK, "probe planning", this::planProbes);
         scheduler.every(TICK, "link state gossip", this::publishRow);
         scheduler.every(TICK, "summary delivery", this::replaySpool);
-        scheduler.every(EXPIRY_PERIOD, "link expiry", () -> intake.matrix()
-                .expire(context.clock().monotonicNanos()));
+        scheduler.every(
+                EXPIRY_PERIOD,
+                "link expiry",
+                () -> intake.matrix().expire(context.clock().monotonicNanos()));
     }
 
     @Override

@@ -225,8 +225,9 @@ public final class LinkRows {
         for (OwnLink own : links.subList(0, Math.min(links.size(), LinkRow.LINKS_MAX))) {
             Optional<LinkRow.Outbound> previous =
                     Optional.ofNullable(before.get(own.link().to()));
-            Optional<Quantiles> rtt = own.lastWindow().flatMap(LinkSummary::rtt).or(() -> own.running()
-                    .rtt());
+            Optional<Quantiles> rtt = own.lastWindow()
+                    .flatMap(LinkSummary::rtt)
+                    .or(() -> own.running().rtt());
             Optional<Quantiles> ipdv = own.lastWindow().flatMap(LinkSummary::ipdv);
             outbound.add(new LinkRow.Outbound(
                     own.link().to(),

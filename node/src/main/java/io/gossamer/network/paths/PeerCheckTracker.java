@@ -188,10 +188,11 @@ public final class PeerCheckTracker implements PeerChecks.Listener, AutoCloseabl
         }
         PeerCheck.Builder known = checks.of(node, parts.clock().monotonicNanos() - since).toBuilder();
         parts.paths().conclusion(node, since).ifPresent(known::setPath);
-        return some(known).map(check -> PeerCheckRecord.newBuilder()
-                .setTo(ByteString.copyFrom(node.bytes()))
-                .setCheck(check)
-                .build());
+        return some(known)
+                .map(check -> PeerCheckRecord.newBuilder()
+                        .setTo(ByteString.copyFrom(node.bytes()))
+                        .setCheck(check)
+                        .build());
     }
 
     /** Absent while nothing is known. */
@@ -213,8 +214,9 @@ public final class PeerCheckTracker implements PeerChecks.Listener, AutoCloseabl
     public void onNews(NodeId node) {
         // who is late itself has much news, of which little is true: it goes with the next window
         if (witnessed.contains(node) && !parts.selfImpaired().getAsBoolean()) {
-            parts.background().execute(() -> record(node)
-                    .ifPresent(record -> parts.shipper().shipChecks(List.of(record))));
+            parts.background()
+                    .execute(() ->
+                            record(node).ifPresent(record -> parts.shipper().shipChecks(List.of(record))));
         }
     }
 

@@ -160,9 +160,10 @@ public final class Prober {
             }
         });
         bySession.clear();
-        links.values().forEach(link -> bySession
-                .computeIfAbsent(link.sessionId, unseen -> new ArrayList<>(1))
-                .add(link));
+        links.values()
+                .forEach(link -> bySession
+                        .computeIfAbsent(link.sessionId, unseen -> new ArrayList<>(1))
+                        .add(link));
         boosts.setTargets(clock.monotonicNanos(), targets);
         changed = true;
     }

@@ -74,8 +74,9 @@ public final class PluginNotifier extends BlockingNotifier {
         return inParts(
                 message,
                 message.changed().stream()
-                        .map(alert -> new SentParts.Part(alert.getIdempotencyKey(), () -> each.send(alert)
-                                .get(timeout.toMillis(), TimeUnit.MILLISECONDS)))
+                        .map(alert -> new SentParts.Part(
+                                alert.getIdempotencyKey(),
+                                () -> each.send(alert).get(timeout.toMillis(), TimeUnit.MILLISECONDS)))
                         .toList());
     }
 

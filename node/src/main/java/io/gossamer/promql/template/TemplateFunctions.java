@@ -55,15 +55,21 @@ final class TemplateFunctions {
         define("first", 1, 1, all -> index(samples(all.get(0)), 0L));
         define("label", 2, 2, all -> sample(all.get(1)).labels().get(text(all.get(0))));
         define("value", 1, 1, all -> sample(all.get(0)).value());
-        define("sortByLabel", 2, 2, all -> samples(all.get(1)).stream()
-                .sorted(Comparator.comparing(sample -> sample.labels().get(text(all.get(0)))))
-                .toList());
+        define(
+                "sortByLabel",
+                2,
+                2,
+                all -> samples(all.get(1)).stream()
+                        .sorted(Comparator.comparing(sample -> sample.labels().get(text(all.get(0)))))
+                        .toList());
 
         define("match", 2, 2, all -> regex(all.get(0)).matcher(text(all.get(1))).find());
         define("reReplaceAll", 3, 3, all -> replaceAll(regex(all.get(0)), text(all.get(1)), text(all.get(2))));
-        ofText("title", text -> java.util.regex.Pattern.compile("(?<![\\p{L}\\p{N}_])\\p{Ll}")
-                .matcher(text)
-                .replaceAll(letter -> letter.group().toUpperCase(Locale.ROOT)));
+        ofText(
+                "title",
+                text -> java.util.regex.Pattern.compile("(?<![\\p{L}\\p{N}_])\\p{Ll}")
+                        .matcher(text)
+                        .replaceAll(letter -> letter.group().toUpperCase(Locale.ROOT)));
         ofText("toUpper", text -> text.toUpperCase(Locale.ROOT));
         ofText("toLower", text -> text.toLowerCase(Locale.ROOT));
         ofText("safeHtml", text -> text);

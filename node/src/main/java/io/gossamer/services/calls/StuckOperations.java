@@ -41,8 +41,9 @@ final class StuckOperations {
     }
 
     void store(CallCounts.Builder usual) {
-        waitingShares.keySet().stream().filter(this::polls).forEach(name -> usual.addWaitingBuilder()
-                .setOperation(name));
+        waitingShares.keySet().stream()
+                .filter(this::polls)
+                .forEach(name -> usual.addWaitingBuilder().setOperation(name));
     }
 
     /** By operation, for how long it has been stuck. */

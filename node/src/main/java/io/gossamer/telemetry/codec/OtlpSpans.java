@@ -33,8 +33,9 @@ public final class OtlpSpans {
     private static final RepeatCache<String> NAMES = new RepeatCache<>(256, (in, budget) -> in.text(in.remaining()));
     private static final RepeatCache<EncodedAttribute> ATTRIBUTES = new RepeatCache<>(256, OtlpSpans::readAttribute);
     /** Usually just flags and a status. */
-    private static final RepeatCache<Span> RESTS =
-            new RepeatCache<>(32, (in, budget) -> OtlpProto.read(in.view(), Span.newBuilder(), budget, SPAN_DEPTH)
+    private static final RepeatCache<Span> RESTS = new RepeatCache<>(
+            32,
+            (in, budget) -> OtlpProto.read(in.view(), Span.newBuilder(), budget, SPAN_DEPTH)
                     .build());
 
     private static final RepeatCache<Sender> SENDERS = new RepeatCache<>(64, 4_096, OtlpSpans::readSender);

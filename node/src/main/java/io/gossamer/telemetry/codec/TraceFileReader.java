@@ -72,11 +72,15 @@ public final class TraceFileReader {
             fields++;
             switch (name) {
                 case "resourceSpans", "resource_spans", "batches" ->
-                    readEach(in, ResourceSpans::newBuilder, spans -> Otlp.spans(List.of(spans.build()))
-                            .forEach(sink::span));
+                    readEach(
+                            in,
+                            ResourceSpans::newBuilder,
+                            spans -> Otlp.spans(List.of(spans.build())).forEach(sink::span));
                 case "resourceLogs", "resource_logs" ->
-                    readEach(in, ResourceLogs::newBuilder, logs -> Otlp.logs(List.of(logs.build()))
-                            .forEach(sink::log));
+                    readEach(
+                            in,
+                            ResourceLogs::newBuilder,
+                            logs -> Otlp.logs(List.of(logs.build())).forEach(sink::log));
                 case "resourceMetrics", "resource_metrics" ->
                     readEach(in, ResourceMetrics::newBuilder, metrics -> sink.metrics(metrics.build()));
                 // The envelopes of Jaeger's v3 API and Tempo's v2 API.

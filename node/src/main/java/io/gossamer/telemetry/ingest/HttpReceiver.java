@@ -80,12 +80,16 @@ public final class HttpReceiver {
     }
 
     private void add(HttpRoutes routes, String path, Handler handler) {
-        routes.add(HttpMethod.POST, path, Permission.INGEST, call -> gate.queue()
-                        .submit(
-                                IngestGate.sender(call.caller()),
-                                call.content().readableBytes(),
-                                () -> handle(call, handler))
-                        .exceptionally(failure -> refuse(call, failure)))
+        routes.add(
+                        HttpMethod.POST,
+                        path,
+                        Permission.INGEST,
+                        call -> gate.queue()
+                                .submit(
+                                        IngestGate.sender(call.caller()),
+                                        call.content().readableBytes(),
+                                        () -> handle(call, handler))
+                                .exceptionally(failure -> refuse(call, failure)))
                 .anyHost()
                 .onEventLoop()
                 .offHeap()

@@ -128,17 +128,15 @@ public final class IngestPipeline {
     Message otlp(Caller caller, Signal signal, InputStream content, boolean json) throws IOException, StorageException {
         sender = caller;
         ByteBuffer body = buffer.read(content, config.get().bodyBytesMax());
-        Message response =
-                switch (signal) {
-                    case SPANS ->
-                        spansResponse(json ? storeSpans(jsonSpans(body)) : storeSlices(body, OtlpSpans::read));
-                    case LOGS ->
-                        exportLogs(decode(body, json, ExportLogsServiceRequest.newBuilder())
-                                .getResourceLogsList());
-                    case METRICS ->
-                        exportMetrics(decode(body, json, ExportMetricsServiceRequest.newBuilder())
-                                .getResourceMetricsList());
-                };
+        Message response = switch (signal) {
+            case SPANS -> spansResponse(json ? storeSpans(jsonSpans(body)) : storeSlices(body, OtlpSpans::read));
+            case LOGS ->
+                exportLogs(decode(body, json, ExportLogsServiceRequest.newBuilder())
+                        .getResourceLogsList());
+            case METRICS ->
+                exportMetrics(decode(body, json, ExportMetricsServiceRequest.newBuilder())
+                        .getResourceMetricsList());
+        };
         syncIfConfigured();
         return response;
     }

@@ -35,9 +35,11 @@ final class RefusedSenders {
     synchronized void add(String sender, Refusal refusal) {
         Key key = new Key(Escape.line(Escape.truncate(sender.strip().replaceAll(" +", " "), 120)), refusal.reason);
         String message = Escape.line(Escape.truncate(String.valueOf(refusal.getMessage()), 600));
-        RefusedSender.Builder entry = senders.computeIfAbsent(key, absent -> RefusedSender.newBuilder()
-                .setSender(key.sender())
-                .setReason(key.reason().label()));
+        RefusedSender.Builder entry = senders.computeIfAbsent(
+                key,
+                absent -> RefusedSender.newBuilder()
+                        .setSender(key.sender())
+                        .setReason(key.reason().label()));
         entry.setRequests(entry.getRequests() + 1)
                 .setMessage(message)
                 .setLast(Timestamps.fromMillis(clock.wallMillis()));

@@ -34,9 +34,10 @@ public final class StorageReport {
             }
         }
         Map<String, Set<String>> operations = new TreeMap<>();
-        store.names().forEach(name -> operations
-                .computeIfAbsent(name.service(), absent -> new HashSet<>())
-                .add(name.operation()));
+        store.names()
+                .forEach(name -> operations
+                        .computeIfAbsent(name.service(), absent -> new HashSet<>())
+                        .add(name.operation()));
         operations.forEach((service, names) -> {
             if (names.size() > NAMES_WARNING) {
                 status.addWarnings(

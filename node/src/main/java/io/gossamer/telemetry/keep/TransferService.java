@@ -46,8 +46,10 @@ public final class TransferService {
                 TraceIngestGrpc.getBackupTracesMethod(),
                 Permission.READ,
                 (request, caller) -> disk.submit(() -> backup(request)));
-        rpcs.async(TraceIngestGrpc.getRestoreTracesMethod(), Permission.ADMIN, (page, caller) -> gate.queue()
-                .admitAndSubmit("restore", page.getSerializedSize(), () -> {
+        rpcs.async(
+                TraceIngestGrpc.getRestoreTracesMethod(),
+                Permission.ADMIN,
+                (page, caller) -> gate.queue().admitAndSubmit("restore", page.getSerializedSize(), () -> {
                     copies.store(TraceCopies.parseFrom(page.getCopies()));
                     return HandOverTracesReply.newBuilder()
                             .setRecords(page.getRecords())

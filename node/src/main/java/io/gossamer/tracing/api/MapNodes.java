@@ -76,9 +76,10 @@ final class MapNodes {
 
     MapNodes(ServiceDependenciesReply fromSpans, ProgramMap programs, List<Pair> pairs) {
         this.programs = programs;
-        programs.hosts().forEach(host -> host.getProgramsList()
-                .forEach(program -> byName.computeIfAbsent(program.getName(), first -> new ArrayList<>())
-                        .add(program)));
+        programs.hosts()
+                .forEach(host -> host.getProgramsList()
+                        .forEach(program -> byName.computeIfAbsent(program.getName(), first -> new ArrayList<>())
+                                .add(program)));
         for (ServiceMapNode node : fromSpans.getNodesList()) {
             nodes.put(node.getName(), node.toBuilder());
             if (!node.getState().isEmpty()) {

@@ -102,10 +102,11 @@ final class ServerCoverage {
         } else {
             server.addGaps(unobserved.get());
         }
-        program.getBlindSpotsList().forEach(spot -> server.addGapsBuilder()
-                .setKind(spot.getKind())
-                .setProblem(spot.getProblem())
-                .setFix(spot.getFix()));
+        program.getBlindSpotsList()
+                .forEach(spot -> server.addGapsBuilder()
+                        .setKind(spot.getKind())
+                        .setProblem(spot.getProblem())
+                        .setFix(spot.getFix()));
         // Without the discovery of logs, a host reports no blind spots.
         if (program.getLogsCount() + program.getBlindSpotsCount() == 0
                 && !program.getCommand().isEmpty()

@@ -105,8 +105,10 @@ final class StoredLinkWindows implements LocalShard.LinkWindows {
                 .setDown(summary.state() == LinkState.DOWN);
         summary.rtt().ifPresent(rtt -> window.setRttNanos(rtt.p50()).setRttMaxNanos(rtt.max()));
         summary.baselineRttNanos().ifPresent(window::setBaselineNanos);
-        summary.detail().oneWay().ifPresent(delay -> window.setOffsetLowNanos(delay.offsetLowNanos())
-                .setOffsetHighNanos(delay.offsetHighNanos()));
+        summary.detail()
+                .oneWay()
+                .ifPresent(delay ->
+                        window.setOffsetLowNanos(delay.offsetLowNanos()).setOffsetHighNanos(delay.offsetHighNanos()));
         return window;
     }
 }

@@ -114,11 +114,13 @@ final class SystemMap {
     /** By a host and a callee, the programs of that host whose sockets lead there. */
     private Map<Ends, Set<End>> clientsByHost() {
         Map<Ends, Set<End>> clients = new HashMap<>();
-        programs.edges().forEach(edge -> clients.computeIfAbsent(
-                        new Ends(
-                                edge.caller().getNode(), nodes.of(edge.callee()).name()),
-                        first -> new HashSet<>())
-                .add(nodes.of(edge.caller())));
+        programs.edges()
+                .forEach(edge -> clients.computeIfAbsent(
+                                new Ends(
+                                        edge.caller().getNode(),
+                                        nodes.of(edge.callee()).name()),
+                                first -> new HashSet<>())
+                        .add(nodes.of(edge.caller())));
         return clients;
     }
 
@@ -169,9 +171,11 @@ final class SystemMap {
             }
             nodes.add(caller);
             nodes.add(callee);
-            ServiceDependency.Builder dependency = sockets.computeIfAbsent(ends, first -> ServiceDependency.newBuilder()
-                    .setCaller(ends.caller())
-                    .setCallee(ends.callee()));
+            ServiceDependency.Builder dependency = sockets.computeIfAbsent(
+                    ends,
+                    first -> ServiceDependency.newBuilder()
+                            .setCaller(ends.caller())
+                            .setCallee(ends.callee()));
             dependency.setConnections(dependency.getConnections() + edge.connections());
             ServiceDependencyLink link = ServiceDependencyLink.newBuilder()
                     .setFrom(edge.caller().getNode())

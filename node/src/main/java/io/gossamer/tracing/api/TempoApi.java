@@ -180,9 +180,10 @@ final class TempoApi {
         }
         Timestamp end = time(call, "end").orElseGet(() -> Timestamps.fromMillis(wallMillis.getAsLong()));
         double since = seconds(call, "since");
-        Timestamp start = time(call, "start").orElseGet(() -> end.toBuilder()
-                .setSeconds(end.getSeconds() - (since > 0 ? (long) since : 3_600))
-                .build());
+        Timestamp start = time(call, "start")
+                .orElseGet(() -> end.toBuilder()
+                        .setSeconds(end.getSeconds() - (since > 0 ? (long) since : 3_600))
+                        .build());
         TraceQlRequest.Builder request = TraceQlRequest.newBuilder()
                 .setQ(TempoDialect.translate(query))
                 .setStart(start)

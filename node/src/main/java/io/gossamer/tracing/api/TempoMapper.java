@@ -134,9 +134,10 @@ final class TempoMapper {
 
     static TempoInstantReply instant(TraceQlReply reply) {
         TempoInstantReply.Builder out = TempoInstantReply.newBuilder().setMetrics(jobs(reply.getCoverage()));
-        series(reply, Timestamp.getDefaultInstance()).forEach(series -> out.addSeriesBuilder()
-                .addAllLabels(labels(series, reply))
-                .setValue(series.getPoints(0).getValue()));
+        series(reply, Timestamp.getDefaultInstance())
+                .forEach(series -> out.addSeriesBuilder()
+                        .addAllLabels(labels(series, reply))
+                        .setValue(series.getPoints(0).getValue()));
         String gaps = gaps(reply.getCoverage());
         return (gaps.isEmpty() ? out : out.setStatus("PARTIAL").setMessage(gaps)).build();
     }

@@ -109,9 +109,12 @@ public final class TraceQueryModule implements NodeModule {
         MeshShards shards = new MeshShards(membership, shard, copies, telemetry::holders);
         rosters = new RosterPublisher(context, telemetry, shards, mirror.recipients());
         queries = new TraceQueries(shards, context.clock()::wallMillis, context.clock()::monotonicNanos);
-        map = new MapService(queries, context.clock()::wallMillis, () -> Stream.concat(
-                        membership.directory().others().stream().map(NodeRef::getName), Stream.of(shard.name()))
-                .toList());
+        map = new MapService(
+                queries,
+                context.clock()::wallMillis,
+                () -> Stream.concat(
+                                membership.directory().others().stream().map(NodeRef::getName), Stream.of(shard.name()))
+                        .toList());
         traceQl = new TraceQlQueries(queries, context.clock()::wallMillis);
         coordinators =
                 new WorkerPool(Niceness.threads("gossamer-trace-query"), ReadMemory.READS_MAX, context.apiTally());
@@ -144,9 +147,11 @@ public final class TraceQueryModule implements NodeModule {
     private ServiceStatsReply services(ServiceStatsRequest request) {
         MoreServices more = moreServices.apply(request);
         Map<String, Set<String>> logWriters = new HashMap<>();
-        ServiceStatsReply reply = queries.serviceStats(request, (program, node) -> logWriters
-                .computeIfAbsent(program, first -> new HashSet<>())
-                .add(node));
+        ServiceStatsReply reply = queries.serviceStats(
+                request,
+                (program, node) -> logWriters
+                        .computeIfAbsent(program, first -> new HashSet<>())
+                        .add(node));
         return more.addTo(reply, logWriters);
     }
 
@@ -176,9 +181,10 @@ public final class TraceQueryModule implements NodeModule {
                         TraceShardGrpc.getReadShardMethod(),
                         Permission.PEER,
                         QueryRoutes.compressed(this::readersOf, request -> copies.readOwn(shard, request)));
-        new ZipkinApi(queries, context.clock()::wallMillis, () -> context.config()
-                        .section(TraceQueryConfig.SECTION)
-                        .autocompleteKeys())
+        new ZipkinApi(
+                        queries,
+                        context.clock()::wallMillis,
+                        () -> context.config().section(TraceQueryConfig.SECTION).autocompleteKeys())
                 .register(registry.http(), routes);
     }
 

@@ -154,8 +154,8 @@ final class ZipkinApi {
         indexed.replaceAll((key, value) -> value.startsWith("[") || value.startsWith("{") ? "" : value);
         indexed.keySet().removeIf(key -> key.startsWith("otel."));
         ZipkinTraces json = new ZipkinTraces(run);
-        return array(
-                TraceSearch.page(run, SearchConditions.of(search, indexed), range(query), query.limit(), "", traces -> {
+        return array(TraceSearch.page(
+                        run, SearchConditions.of(search, indexed), range(query), query.limit(), "", traces -> {
                             Map<TraceId, byte[]> matching = new HashMap<>();
                             for (AssembledTrace trace : traces) {
                                 json.searchResult(trace, query::test)
@@ -163,7 +163,7 @@ final class ZipkinApi {
                             }
                             return matching;
                         })
-                        .traces());
+                .traces());
     }
 
     private byte[] dependencies(QueryRun run, HttpCall call) {
@@ -176,10 +176,13 @@ final class ZipkinApi {
                         .callCount(edge.getCalls())
                         .errorCount(edge.getErrors())
                         .build();
-                links.merge(List.of(link.parent(), link.child()), link, (a, b) -> a.toBuilder()
-                        .callCount(a.callCount() + b.callCount())
-                        .errorCount(a.errorCount() + b.errorCount())
-                        .build());
+                links.merge(
+                        List.of(link.parent(), link.child()),
+                        link,
+                        (a, b) -> a.toBuilder()
+                                .callCount(a.callCount() + b.callCount())
+                                .errorCount(a.errorCount() + b.errorCount())
+                                .build());
             }
         }
         return DependencyLinkBytesEncoder.JSON_V1.encodeList(List.copyOf(links.values()));

@@ -81,11 +81,13 @@ public final class LinkedTraces {
             long own,
             long linked) {
         if (traces.size() < TRACES_MAX) {
-            traces.computeIfAbsent(id, absent -> LinkedTrace.newBuilder()
-                    .setTraceId(id.toString())
-                    .setDirection(direction)
-                    .setSpanId(HexFormat.of().toHexDigits(own))
-                    .setLinkedSpanId(HexFormat.of().toHexDigits(linked)));
+            traces.computeIfAbsent(
+                    id,
+                    absent -> LinkedTrace.newBuilder()
+                            .setTraceId(id.toString())
+                            .setDirection(direction)
+                            .setSpanId(HexFormat.of().toHexDigits(own))
+                            .setLinkedSpanId(HexFormat.of().toHexDigits(linked)));
         } else if (!traces.containsKey(id)) {
             run.warn("Only " + TRACES_MAX + " " + direction + " links are listed.");
         }

@@ -35,9 +35,10 @@ public final class LoggedTotals {
 
     public synchronized void add(List<LoggedRequest> requests, long unixMillis) {
         Map<Route, RequestTally> rows = pending.computeIfAbsent(unixMillis / 60_000, minute -> new HashMap<>());
-        requests.stream().filter(LoggedRequest::isFinished).forEach(request -> row(
-                        rows, new Route(request.service(), request.route()))
-                .add(request));
+        requests.stream()
+                .filter(LoggedRequest::isFinished)
+                .forEach(request ->
+                        row(rows, new Route(request.service(), request.route())).add(request));
     }
 
     private static RequestTally row(Map<Route, RequestTally> rows, Route route) {

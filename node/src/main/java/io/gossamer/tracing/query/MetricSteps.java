@@ -47,12 +47,11 @@ abstract class MetricSteps implements ObjLongConsumer<MetricPoint> {
     static List<Point> read(
             MetricSource store, MetricSeries series, TimeRange range, long stepNanos, Consumer<String> warnings)
             throws StorageException {
-        MetricSteps steps =
-                switch (type(series)) {
-                    case "gauge" -> new GaugeSteps(range, stepNanos);
-                    case "counter" -> new RateSteps(range, stepNanos, series.cumulative());
-                    default -> new HistogramSteps(range, stepNanos, series.cumulative());
-                };
+        MetricSteps steps = switch (type(series)) {
+            case "gauge" -> new GaugeSteps(range, stepNanos);
+            case "counter" -> new RateSteps(range, stepNanos, series.cumulative());
+            default -> new HistogramSteps(range, stepNanos, series.cumulative());
+        };
         store.points(
                 series.id(),
                 Math.max(0, range.fromNanos() - MARGIN_NANOS),

@@ -32,8 +32,9 @@ final class NodeOverlap {
 
     NodeOverlap(Map<String, ShardReply> replies) {
         Map<String, List<Held>> byService = new TreeMap<>();
-        replies.forEach(
-                (node, reply) -> reply.getAggregate().getFingerprintsList().forEach(sample -> byService
+        replies.forEach((node, reply) -> reply.getAggregate()
+                .getFingerprintsList()
+                .forEach(sample -> byService
                         .computeIfAbsent(sample.getService(), first -> new ArrayList<>())
                         .add(new Held(node, sample))));
         spans = byService.values().stream()

@@ -80,8 +80,9 @@ public final class Rosters {
         store.summaries().totals(now - MINUTES, now + 2, (group, cell) -> {
             Instance instance = new Instance(group.name().service(), group.deployment());
             if (services.size() < SERVICES_MAX || services.containsKey(instance)) {
-                ServiceRoster.Service.Builder service =
-                        services.computeIfAbsent(instance, absent -> ServiceRoster.Service.newBuilder()
+                ServiceRoster.Service.Builder service = services.computeIfAbsent(
+                        instance,
+                        absent -> ServiceRoster.Service.newBuilder()
                                 .setName(instance.service())
                                 .setDeployment(MapColumns.message(instance.deployment())));
                 addPeer(service.setLastMinute(Math.max(service.getLastMinute(), cell.minute())), group);

@@ -100,8 +100,10 @@ public final class ServiceQueries {
             }
             if (!counts.logged.isEmpty()) {
                 totals.askLogged(run, counts.logged.keySet(), counts.withLogged());
-                totals.rows.values().forEach(tally -> tally.programs()
-                        .forEach(program -> tally.hosts().forEach(node -> logWriters.accept(program, node))));
+                totals.rows
+                        .values()
+                        .forEach(tally -> tally.programs()
+                                .forEach(program -> tally.hosts().forEach(node -> logWriters.accept(program, node))));
             }
             describe(run, totals, period(counts, range, nowNanos), reply);
         }

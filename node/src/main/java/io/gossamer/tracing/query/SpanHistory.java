@@ -116,21 +116,24 @@ final class SpanHistory {
                 .toList();
         List<SpanRecord> records =
                 halves.stream().flatMap(span -> span.records.stream()).toList();
-        return halves.stream().findFirst().map(span -> DependencyError.newBuilder()
-                .setOutcome("error")
-                .setOperation(Escape.truncate(span.operation, TEXT_LENGTH_MAX))
-                .setCode(records.stream()
-                        .map(record -> SpanOutcome.number(record, "http.response.status_code", "http.status_code"))
-                        .filter(status -> status > 0)
-                        .findFirst()
-                        .map(String::valueOf)
-                        .orElse(""))
-                .setText(records.stream()
-                        .flatMap(record -> messages(record.span()))
-                        .filter(text -> !text.isEmpty() && !text.equals("true"))
-                        .findFirst()
-                        .map(text -> Escape.truncate(text, TEXT_LENGTH_MAX))
-                        .orElse("")));
+        return halves.stream()
+                .findFirst()
+                .map(span -> DependencyError.newBuilder()
+                        .setOutcome("error")
+                        .setOperation(Escape.truncate(span.operation, TEXT_LENGTH_MAX))
+                        .setCode(records.stream()
+                                .map(record ->
+                                        SpanOutcome.number(record, "http.response.status_code", "http.status_code"))
+                                .filter(status -> status > 0)
+                                .findFirst()
+                                .map(String::valueOf)
+                                .orElse(""))
+                        .setText(records.stream()
+                                .flatMap(record -> messages(record.span()))
+                                .filter(text -> !text.isEmpty() && !text.equals("true"))
+                                .findFirst()
+                                .map(text -> Escape.truncate(text, TEXT_LENGTH_MAX))
+                                .orElse("")));
     }
 
     private static Stream<String> messages(Span span) {

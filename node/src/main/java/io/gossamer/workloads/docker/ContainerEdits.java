@@ -31,8 +31,10 @@ final class ContainerEdits {
     }
 
     private static Stream<String> networksOnlyOf(Fields one, Fields other) {
-        return one.items("networks").map(each -> each.text()).filter(name -> other.items("networks")
-                .noneMatch(each -> each.text().equals(name)));
+        return one.items("networks")
+                .map(each -> each.text())
+                .filter(name ->
+                        other.items("networks").noneMatch(each -> each.text().equals(name)));
     }
 
     private static Optional<Long> newLimit(Fields before, Fields now, String key) {

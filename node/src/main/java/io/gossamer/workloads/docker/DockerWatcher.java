@@ -187,8 +187,9 @@ final class DockerWatcher {
                         each.id().namespace(), each.id().name(), List.of(), Map.of(), each.labels(), Map.of()))
                 .toList();
         pods.update(all, removed, new ServiceIndex(services));
-        pods.setDiskBytes(containers.stream().collect(Collectors.toMap(DockerContainer::id, each -> each.fields()
-                .number("layerBytes"))));
+        pods.setDiskBytes(containers.stream()
+                .collect(Collectors.toMap(
+                        DockerContainer::id, each -> each.fields().number("layerBytes"))));
         tracker.update(new ClusterState.Listing(present, controllers, List.of(), services, List.of(), List.of()));
         for (DockerContainer each : containers) {
             ContainerEdits.between(before.at("containers", each.id()), each.fields())

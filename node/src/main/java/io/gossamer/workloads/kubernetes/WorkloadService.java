@@ -74,12 +74,14 @@ final class WorkloadService {
     }
 
     private WorkloadsReply list(WorkloadsRequest request) {
-        return cluster.get().map(watcher -> watcher.list(request)).orElseGet(() -> WorkloadsReply.newBuilder()
-                .addNotes(
-                        isEnabled()
-                                ? "The leader is still listing the cluster."
-                                : "The leader watches no Kubernetes cluster. The Helm chart sets that up.")
-                .build());
+        return cluster.get()
+                .map(watcher -> watcher.list(request))
+                .orElseGet(() -> WorkloadsReply.newBuilder()
+                        .addNotes(
+                                isEnabled()
+                                        ? "The leader is still listing the cluster."
+                                        : "The leader watches no Kubernetes cluster. The Helm chart sets that up.")
+                        .build());
     }
 
     CompletableFuture<Boolean> send(PodReports own) {

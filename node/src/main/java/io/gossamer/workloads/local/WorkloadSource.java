@@ -91,8 +91,9 @@ public final class WorkloadSource implements Source {
         return Stream.concat(
                 service.targets().keySet().stream()
                         .flatMap(port -> service.aliases().stream().map(alias -> Entity.endpoint(node, alias, port))),
-                service.portsOf(entry.pod()).values().stream().flatMap(target -> entry.identity().addresses().stream()
-                        .map(address -> Entity.endpoint(node, address, target))));
+                service.portsOf(entry.pod()).values().stream()
+                        .flatMap(target -> entry.identity().addresses().stream()
+                                .map(address -> Entity.endpoint(node, address, target))));
     }
 
     /** Short connections may never be sampled, and ingress-nginx logs no address for a back end without endpoints. */
@@ -183,8 +184,9 @@ public final class WorkloadSource implements Source {
 
     /** A Service that was deleted, or has got another port or address, leaves its clients behind. */
     private void addLostServices(Entity instance, List<LocalPods.Entry> entries, WorkloadStates states) {
-        entries.stream().filter(LocalPods.Entry::exists).forEach(entry -> entry.formerServices()
-                .forEach((former, millis) -> {
+        entries.stream()
+                .filter(LocalPods.Entry::exists)
+                .forEach(entry -> entry.formerServices().forEach((former, millis) -> {
                     for (int port : former.targets().keySet()) {
                         List<String> current = entry.services().stream()
                                 .filter(service -> service.name().equals(former.name())

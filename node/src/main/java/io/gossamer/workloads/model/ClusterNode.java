@@ -66,8 +66,9 @@ public record ClusterNode(
 
     /** The host and port of its kubelet. */
     public Optional<String> kubelet() {
-        return addresses.stream().findFirst().filter(address -> kubeletPort > 0).map(address -> new Endpoint(
-                        address, kubeletPort)
-                .toString());
+        return addresses.stream()
+                .findFirst()
+                .filter(address -> kubeletPort > 0)
+                .map(address -> new Endpoint(address, kubeletPort).toString());
     }
 }

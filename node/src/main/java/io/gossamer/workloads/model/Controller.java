@@ -27,14 +27,12 @@ public record Controller(
     public static Controller of(String kind, Fields object) {
         boolean daemons = kind.equals("DaemonSet");
         long desired = daemons ? object.number("status", "desiredNumberScheduled") : object.number("spec", "replicas");
-        String revision =
-                switch (kind) {
-                    case "Deployment" -> object.text("metadata", "annotations", "deployment.kubernetes.io/revision");
-                    case "Rollout" -> object.text("metadata", "annotations", "rollout.argoproj.io/revision");
-                    case "DaemonSet" ->
-                        object.text("metadata", "annotations", "deprecated.daemonset.template.generation");
-                    default -> object.text("status", "updateRevision").replaceFirst(".*-", "");
-                };
+        String revision = switch (kind) {
+            case "Deployment" -> object.text("metadata", "annotations", "deployment.kubernetes.io/revision");
+            case "Rollout" -> object.text("metadata", "annotations", "rollout.argoproj.io/revision");
+            case "DaemonSet" -> object.text("metadata", "annotations", "deprecated.daemonset.template.generation");
+            default -> object.text("status", "updateRevision").replaceFirst(".*-", "");
+        };
         return new Controller(
                 new WorkloadId(
                         object.shared("metadata", "namespace"),

@@ -11,13 +11,11 @@ public final class ExitText {
     /** Such as "OOMKilled at its 128 MiB limit". */
     public static String of(Pod pod, Container container) {
         Container.Run run = container.lastRun().orElseThrow();
-        String how =
-                switch (run.reason()) {
-                    case "OOMKilled" -> oomKilled(container.memoryLimit());
-                    case "StartError" ->
-                        "it cannot start: " + container.message().replaceFirst(".*container process: ", "");
-                    default -> "exit code " + run.exitCode();
-                };
+        String how = switch (run.reason()) {
+            case "OOMKilled" -> oomKilled(container.memoryLimit());
+            case "StartError" -> "it cannot start: " + container.message().replaceFirst(".*container process: ", "");
+            default -> "exit code " + run.exitCode();
+        };
         return pod.containers().size() > 1 ? how + " (container " + container.name() + ")" : how;
     }
 

@@ -64,8 +64,9 @@ public record Pod(
                 metadata.at("annotations").entries("prometheus.io/"),
                 Stream.concat(
                                 pod.items("spec", "containers"),
-                                pod.items("spec", "initContainers").filter(sidecar -> sidecar.text("restartPolicy")
-                                        .equals("Always")))
+                                pod.items("spec", "initContainers")
+                                        .filter(sidecar ->
+                                                sidecar.text("restartPolicy").equals("Always")))
                         .flatMap(container -> container.items("ports"))
                         .filter(port -> port.text("protocol").equals("TCP"))
                         .collect(Collectors.toUnmodifiableMap(

@@ -98,9 +98,10 @@ final class Assessor {
         Map<WorkloadId, SortedSet<String>> dependants = new HashMap<>();
         troubled.forEach((workload, troubles) -> {
             if (troubles.stream().anyMatch(Assessor::isDown)) {
-                dependencies(workload).forEach(needed -> dependants
-                        .computeIfAbsent(needed, first -> new TreeSet<>())
-                        .add(workload.id.name()));
+                dependencies(workload)
+                        .forEach(needed -> dependants
+                                .computeIfAbsent(needed, first -> new TreeSet<>())
+                                .add(workload.id.name()));
             }
         });
         return dependants;

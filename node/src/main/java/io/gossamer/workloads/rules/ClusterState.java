@@ -156,9 +156,10 @@ public final class ClusterState {
         }
         for (ClusterService service : services) {
             Name name = Name.of(service);
-            service.aliases().forEach(alias -> servicesByAlias
-                    .computeIfAbsent(alias, first -> new ArrayList<>(1))
-                    .add(service));
+            service.aliases()
+                    .forEach(alias -> servicesByAlias
+                            .computeIfAbsent(alias, first -> new ArrayList<>(1))
+                            .add(service));
             boolean selectsWorkload = behindServices.containsKey(name);
             // A changed selector or label can cut a service off from its workload. One for a single pod or role just
             // goes with a scale-down.

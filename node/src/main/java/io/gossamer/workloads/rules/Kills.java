@@ -32,12 +32,13 @@ final class Kills {
                         event.atMillis(),
                         "it was evicted: "
                                 + Escape.truncate(event.message().strip().replaceFirst("\\.$", ""), 120)));
-        Stream<Kill> restarts = workload.live().flatMap(pod -> pod.containers().stream()
-                .filter(container -> !container.init())
-                .flatMap(container -> container.lastRun().stream())
-                .flatMap(run -> failedProbe(workload, pod, run)
-                        .map(probe -> new Kill(run.endedMillis(), "the kubelet killed it: " + probe))
-                        .stream()));
+        Stream<Kill> restarts = workload.live()
+                .flatMap(pod -> pod.containers().stream()
+                        .filter(container -> !container.init())
+                        .flatMap(container -> container.lastRun().stream())
+                        .flatMap(run -> failedProbe(workload, pod, run)
+                                .map(probe -> new Kill(run.endedMillis(), "the kubelet killed it: " + probe))
+                                .stream()));
         return Stream.concat(evictions, restarts).max(Comparator.comparingLong(Kill::atMillis));
     }
 

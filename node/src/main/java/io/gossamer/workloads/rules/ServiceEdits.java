@@ -17,10 +17,11 @@ final class ServiceEdits {
         before.services.forEach((name, old) -> {
             ClusterService current = now.services.get(name);
             if (!old.equals(current)) {
-                describe(old, current).ifPresent(edit -> now.workloads.values().stream()
-                        .filter(workload -> !workload.id.isOnDocker()
-                                && (selects(old, workload) || (current != null && selects(current, workload))))
-                        .forEach(workload -> edits.accept(workload.id, edit)));
+                describe(old, current)
+                        .ifPresent(edit -> now.workloads.values().stream()
+                                .filter(workload -> !workload.id.isOnDocker()
+                                        && (selects(old, workload) || (current != null && selects(current, workload))))
+                                .forEach(workload -> edits.accept(workload.id, edit)));
             }
         });
     }
@@ -28,9 +29,10 @@ final class ServiceEdits {
     private static boolean selects(ClusterService service, Workload workload) {
         return !service.selector().isEmpty()
                 && service.namespace().equals(workload.id.namespace())
-                && workload.live().anyMatch(pod -> pod.labels()
-                        .entrySet()
-                        .containsAll(service.selector().entrySet()));
+                && workload.live()
+                        .anyMatch(pod -> pod.labels()
+                                .entrySet()
+                                .containsAll(service.selector().entrySet()));
     }
 
     private static Optional<String> describe(ClusterService old, @Nullable ClusterService now) {

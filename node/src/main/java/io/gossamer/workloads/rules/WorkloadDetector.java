@@ -41,9 +41,11 @@ public record WorkloadDetector(HostRule kind, RuleDefinition definition, List<Tr
     public List<Detection> detect(MeshPicture picture) {
         return platforms.stream()
                 .flatMap(Troubles::current)
-                .filter(found -> speaker(found, rule -> picture.control()
-                                .open(rule.label(), found.id().key())
-                                .isPresent())
+                .filter(found -> speaker(
+                                found,
+                                rule -> picture.control()
+                                        .open(rule.label(), found.id().key())
+                                        .isPresent())
                         .equals(Optional.of(kind)))
                 .map(found -> new Detection(finding(found, picture), true))
                 .toList();
@@ -51,11 +53,13 @@ public record WorkloadDetector(HostRule kind, RuleDefinition definition, List<Tr
 
     /** The rule whose alert reports the trouble that is due. */
     static Optional<HostRule> speaker(Assessment found, Predicate<HostRule> isOpen) {
-        return found.due().map(due -> Stream.concat(OUTAGES.stream(), RULES.stream())
-                .filter(rule ->
-                        isOpen.test(rule) && lasts(rule, found) && (OUTAGES.contains(rule) || !OUTAGES.contains(due)))
-                .findFirst()
-                .orElse(due));
+        return found.due()
+                .map(due -> Stream.concat(OUTAGES.stream(), RULES.stream())
+                        .filter(rule -> isOpen.test(rule)
+                                && lasts(rule, found)
+                                && (OUTAGES.contains(rule) || !OUTAGES.contains(due)))
+                        .findFirst()
+                        .orElse(due));
     }
 
     /** The last OOM kill of a crash loop is no news. */

@@ -85,11 +85,13 @@ public record WorkloadMapper(WorkloadTracker tracker) {
                 .setName(workload.id.name())
                 .setKind(workload.id.kind())
                 .setHost(workload.id.host())
-                .addAllImages(workload.controller.map(Controller::images).orElseGet(() -> workload.pods.stream()
-                        .flatMap(pod -> pod.containers().stream())
-                        .map(Container::image)
-                        .distinct()
-                        .toList()))
+                .addAllImages(workload.controller
+                        .map(Controller::images)
+                        .orElseGet(() -> workload.pods.stream()
+                                .flatMap(pod -> pod.containers().stream())
+                                .map(Container::image)
+                                .distinct()
+                                .toList()))
                 .addAllPublishedPorts(workload.live()
                         .flatMap(pod -> pod.published().stream())
                         .map(port -> (port.isOnAllAddresses()
@@ -108,18 +110,22 @@ public record WorkloadMapper(WorkloadTracker tracker) {
             info.setDesired(workload.desired());
         }
         if (detailed) {
-            workload.pods.stream().limit(PODS_MAX).forEach(pod -> info.addPodsBuilder()
-                    .setName(pod.name())
-                    .setNode(pod.node())
-                    .setState(pod.state())
-                    .setRestarts(pod.restarts())
-                    .setCreated(Timestamps.fromMillis(pod.createdMillis()))
-                    .setUsage(usage(List.of(pod))));
-            workload.latestEvents().limit(EVENTS_MAX).forEach(event -> info.addEventsBuilder()
-                    .setAt(Timestamps.fromMillis(event.atMillis()))
-                    .setObject(event.object())
-                    .setReason(event.reason())
-                    .setMessage(event.message()));
+            workload.pods.stream()
+                    .limit(PODS_MAX)
+                    .forEach(pod -> info.addPodsBuilder()
+                            .setName(pod.name())
+                            .setNode(pod.node())
+                            .setState(pod.state())
+                            .setRestarts(pod.restarts())
+                            .setCreated(Timestamps.fromMillis(pod.createdMillis()))
+                            .setUsage(usage(List.of(pod))));
+            workload.latestEvents()
+                    .limit(EVENTS_MAX)
+                    .forEach(event -> info.addEventsBuilder()
+                            .setAt(Timestamps.fromMillis(event.atMillis()))
+                            .setObject(event.object())
+                            .setReason(event.reason())
+                            .setMessage(event.message()));
         }
         return info;
     }

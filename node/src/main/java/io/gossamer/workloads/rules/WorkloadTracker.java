@@ -96,8 +96,9 @@ public final class WorkloadTracker implements Source {
         }
         outages = down;
         assessments = assessor.assess(
-                state.workloads.values().stream().filter(workload -> ignored.stream()
-                        .noneMatch(pattern -> HostWatchConfig.matches(pattern, workload.id.path()))),
+                state.workloads.values().stream()
+                        .filter(workload -> ignored.stream()
+                                .noneMatch(pattern -> HostWatchConfig.matches(pattern, workload.id.path()))),
                 state.nodes.values(),
                 rules,
                 openAlerts,

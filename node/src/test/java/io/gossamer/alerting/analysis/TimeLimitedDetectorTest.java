@@ -37,7 +37,8 @@ final class TimeLimitedDetectorTest {
         assertThatThrownBy(() -> detector.detect(picture)).hasMessage("no result within 100 ms");
         assertThatThrownBy(() -> detector.judge(picture, "key")).hasMessageContaining("still blocked");
         gate.release();
-        Awaitility.await().ignoreExceptions().until(() -> detector.judge(picture, "key")
-                .equals(Verdict.cleared("key")));
+        Awaitility.await()
+                .ignoreExceptions()
+                .until(() -> detector.judge(picture, "key").equals(Verdict.cleared("key")));
     }
 }

@@ -224,12 +224,11 @@ final class FaultySystem {
                     || !fault.isReported(second - (role.equals("spare") ? 8 : 0))) {
                 continue;
             }
-            List<HostCondition.Builder> own =
-                    switch (fault.kind()) {
-                        case REPLICAS_EXIT -> List.of(ofProgram(HostRule.PROGRAM_DOWN, stack.name("app"), host));
-                        case QUEUES_FULL -> List.of(ofProgram(HostRule.PROGRAM_STUCK, stack.name("app"), host));
-                        default -> role.equals("host") ? ofFirstHost(fault, host) : List.of();
-                    };
+            List<HostCondition.Builder> own = switch (fault.kind()) {
+                case REPLICAS_EXIT -> List.of(ofProgram(HostRule.PROGRAM_DOWN, stack.name("app"), host));
+                case QUEUES_FULL -> List.of(ofProgram(HostRule.PROGRAM_STUCK, stack.name("app"), host));
+                default -> role.equals("host") ? ofFirstHost(fault, host) : List.of();
+            };
             own.forEach(condition -> found.putIfAbsent(condition.getRule() + condition.getId(), condition.build()));
         }
         dependants(stack, role).forEach(condition -> found.put(condition.getRule(), condition.build()));

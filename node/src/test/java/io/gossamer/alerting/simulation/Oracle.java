@@ -294,9 +294,10 @@ final class Oracle {
         Predicate<Entry> own =
                 entry -> entry.isCritical() && (isAbout(entry, outage.stack()) || !needsItsOwnPage(outage.stack()));
         if (!receivers(outage).contains("pager")
-                || scenario.acknowledgements.stream().anyMatch(at -> mesh.inboxes.stream()
-                        .flatMap(inbox -> inbox.entries.stream())
-                        .anyMatch(entry -> entry.second() <= at + DEADLINE_SECONDS / 5 && own.test(entry)))) {
+                || scenario.acknowledgements.stream()
+                        .anyMatch(at -> mesh.inboxes.stream()
+                                .flatMap(inbox -> inbox.entries.stream())
+                                .anyMatch(entry -> entry.second() <= at + DEADLINE_SECONDS / 5 && own.test(entry)))) {
             return;
         }
         int owed = 0;

@@ -153,8 +153,9 @@ class LargeMeshTest {
         mesh.impaired = node -> node % LargeMesh.ZONES == 0 || node == 1;
         mesh.run(4);
 
-        assertThat(mesh.firing()).hasSize(Floods.KEPT + 2).anyMatch(alert -> alert.getSubject()
-                .equals("n1"));
+        assertThat(mesh.firing())
+                .hasSize(Floods.KEPT + 2)
+                .anyMatch(alert -> alert.getSubject().equals("n1"));
 
         mesh.silent = mesh.impaired;
         mesh.run(12);

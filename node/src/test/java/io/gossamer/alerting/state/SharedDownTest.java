@@ -75,8 +75,9 @@ final class SharedDownTest {
         assertThat(book.firingWords()).containsExactly("shared_down eu/site1 ↔ eu/site2");
         between(ONE, TWO, LinkState.UP, true);
         book.run(80);
-        assertThat(book.open()).as("whatever fires still is spoken for").allMatch(alert -> !alert.getInhibitedBy()
-                .isEmpty());
+        assertThat(book.open())
+                .as("whatever fires still is spoken for")
+                .allMatch(alert -> !alert.getInhibitedBy().isEmpty());
     }
 
     @Test

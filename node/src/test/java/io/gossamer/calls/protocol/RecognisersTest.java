@@ -474,8 +474,9 @@ class RecognisersTest {
     void aCopyWaitsUntilItsDataIsAccepted() {
         flow.ask(postgres('Q', "COPY t FROM STDIN\0")).reply(postgres('G', "\0\0\0"));
         flow.ask(postgres('d', "1\n")).ask(postgres('c', ""));
-        assertThat(network.counts().getWaitingList()).singleElement().matches(waiting -> waiting.getOperation()
-                .equals("COPY"));
+        assertThat(network.counts().getWaitingList())
+                .singleElement()
+                .matches(waiting -> waiting.getOperation().equals("COPY"));
 
         flow.reply(postgresError("ERROR", "53200", "out of memory")).reply(READY);
         assertCounts("{}", "1 ERROR 53200 COPY: out of memory");

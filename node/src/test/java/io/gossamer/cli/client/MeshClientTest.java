@@ -158,8 +158,9 @@ class MeshClientTest {
     void aCallThatTheServerDoesNotKnowIsRefused() {
         assertThatThrownBy(
                         () -> client().ask(stub -> stub.members(io.gossamer.proto.MembersRequest.getDefaultInstance())))
-                .isInstanceOfSatisfying(CommandException.class, refused -> assertThat(refused.code())
-                        .isEqualTo(ExitCode.REFUSED));
+                .isInstanceOfSatisfying(
+                        CommandException.class,
+                        refused -> assertThat(refused.code()).isEqualTo(ExitCode.REFUSED));
     }
 
     @Test

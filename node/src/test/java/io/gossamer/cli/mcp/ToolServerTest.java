@@ -47,8 +47,11 @@ class ToolServerTest {
     void answersEveryCallBeforeItEnds() throws Exception {
         String calls = String.join(
                 "", IntStream.range(0, 100).mapToObj(id -> call(id, "hosts")).toList());
-        assertThat(replies(calls)).hasSize(100).doesNotHaveDuplicates().allSatisfy(reply -> assertThat(reply)
-                .contains("\"isError\":true", "no daemon answers at 127.0.0.1", "Next step: "));
+        assertThat(replies(calls))
+                .hasSize(100)
+                .doesNotHaveDuplicates()
+                .allSatisfy(reply -> assertThat(reply)
+                        .contains("\"isError\":true", "no daemon answers at 127.0.0.1", "Next step: "));
     }
 
     @Test

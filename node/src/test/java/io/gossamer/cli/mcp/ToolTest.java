@@ -43,9 +43,11 @@ class ToolTest {
                 List.of("--help", "--at=elsewhere", "--", "-o", "@pom.xml", "import", "${env:HOME}", "\"a b\"")) {
             Tool tool = tool("traces");
             var parsed = ToolRunner.parse(tool.command().get(), tool.words(Map.of("query", value, "service", value)));
-            assertThat(parsed.matchedArgs()).as(value).hasSize(2).allSatisfy(argument -> assertThat(
-                            argument.<String>getValue())
-                    .isEqualTo(value));
+            assertThat(parsed.matchedArgs())
+                    .as(value)
+                    .hasSize(2)
+                    .allSatisfy(
+                            argument -> assertThat(argument.<String>getValue()).isEqualTo(value));
             assertThat(parsed.hasSubcommand()).isFalse();
         }
     }

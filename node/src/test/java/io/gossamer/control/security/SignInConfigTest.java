@@ -67,9 +67,10 @@ class SignInConfigTest {
             })
     void refusesWrongSettingsByName(String right, String wrong, String message) {
         assertThatThrownBy(() -> load("api.oidc", OIDC.replace(right, wrong)))
-                .isInstanceOfSatisfying(ConfigException.class, failure -> assertThat(
-                                failure.problems().toString())
-                        .contains(message)
-                        .doesNotContain("SECRET"));
+                .isInstanceOfSatisfying(
+                        ConfigException.class,
+                        failure -> assertThat(failure.problems().toString())
+                                .contains(message)
+                                .doesNotContain("SECRET"));
     }
 }

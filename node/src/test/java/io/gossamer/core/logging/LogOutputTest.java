@@ -100,8 +100,9 @@ class LogOutputTest {
     void theLogGoesToStderrAndLibrariesOnlyWarn() {
         Logger root = LOGGERS.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         assertThat(root.getAppender("stderr"))
-                .isInstanceOfSatisfying(ConsoleAppender.class, appender -> assertThat(appender.getTarget())
-                        .isEqualTo("System.err"));
+                .isInstanceOfSatisfying(
+                        ConsoleAppender.class,
+                        appender -> assertThat(appender.getTarget()).isEqualTo("System.err"));
         assertThat(LOGGERS.getLogger("org.apache.ratis").getLevel()).isEqualTo(Level.WARN);
         assertThat(LOGGERS.getLogger("org.apache.ratis.grpc.server.GrpcLogAppender")
                         .getEffectiveLevel())

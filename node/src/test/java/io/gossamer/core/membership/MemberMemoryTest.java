@@ -82,8 +82,10 @@ class MemberMemoryTest {
         MemberRecord forgotten = record("forgotten", 3);
         MemberRecord away = record("away", 4);
         MembershipView view = view(member(here.id(), "here"), member(SELF, "reinstalled"));
-        assertThat(MemberMemory.missing(known(here, reinstalled, forgotten, away), view, record -> record.id()
-                        .equals(forgotten.id())))
+        assertThat(MemberMemory.missing(
+                        known(here, reinstalled, forgotten, away),
+                        view,
+                        record -> record.id().equals(forgotten.id())))
                 .containsExactly(away);
     }
 

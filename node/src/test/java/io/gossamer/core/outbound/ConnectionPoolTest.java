@@ -40,10 +40,13 @@ class ConnectionPoolTest {
     private CompletableFuture<Response> send(String settings) {
         Request request =
                 new Request("POST", Url.http("http://127.0.0.1:" + server.getLocalPort()), Map.of(), ByteString.EMPTY);
-        return sender.send(Duration.ofSeconds(30), Optional.empty(), ClientTls.SYSTEM, connector -> new HttpCall(
-                        connector, Set.of())
-                .reusing(sender.pool(), settings)
-                .send(request, "127.0.0.1"));
+        return sender.send(
+                Duration.ofSeconds(30),
+                Optional.empty(),
+                ClientTls.SYSTEM,
+                connector -> new HttpCall(connector, Set.of())
+                        .reusing(sender.pool(), settings)
+                        .send(request, "127.0.0.1"));
     }
 
     private static void answer(Socket socket, String reply) throws IOException {

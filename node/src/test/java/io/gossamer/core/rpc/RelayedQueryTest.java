@@ -249,8 +249,9 @@ class RelayedQueryTest {
     @Test
     void aCallToAVoterArrivesWhenAllRelaysAreDead() {
         RelayPlan plan = asker.relays.plan();
-        plan.groups().forEach(group -> group.relays()
-                .forEach(relay -> nodes.get(relay).server.close()));
+        plan.groups()
+                .forEach(group ->
+                        group.relays().forEach(relay -> nodes.get(relay).server.close()));
         AtomicInteger calls = new AtomicInteger();
         onRequest = calls::incrementAndGet;
 

@@ -24,9 +24,10 @@ class WorkerPoolTest {
                 waiting.add(last);
                 last = threads.submit(() -> held(hangs));
             }
-            assertThatThrownBy(last::join).cause().isInstanceOfSatisfying(CallFailure.class, busy -> assertThat(
-                            busy.kind())
-                    .isEqualTo(CallFailure.Kind.BUSY));
+            assertThatThrownBy(last::join)
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            CallFailure.class, busy -> assertThat(busy.kind()).isEqualTo(CallFailure.Kind.BUSY));
             hangs.countDown();
             for (CompletableFuture<Boolean> read : waiting) {
                 assertThat(read.get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS))

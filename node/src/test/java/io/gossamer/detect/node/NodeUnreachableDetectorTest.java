@@ -122,7 +122,8 @@ class NodeUnreachableDetectorTest {
         mesh.impaired("a", "b");
         mesh.impaired("b", "a");
         mesh.impaired("c", "a");
-        assertThat(detect()).singleElement().satisfies(detection -> assertThat(detection.ripe())
-                .isTrue());
+        assertThat(detect())
+                .singleElement()
+                .satisfies(detection -> assertThat(detection.ripe()).isTrue());
     }
 }

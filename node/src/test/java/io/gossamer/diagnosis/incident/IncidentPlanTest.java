@@ -906,8 +906,9 @@ class IncidentPlanTest {
         evaluate(0, Findings.NONE, crashes);
         assertThat(links.held()).hasSize(2);
 
-        Stream.of(crashes).forEach(crash -> alert(crash.finding().key(), "program_down")
-                .putAllLabels(crash.finding().labels()));
+        Stream.of(crashes)
+                .forEach(crash -> alert(crash.finding().key(), "program_down")
+                        .putAllLabels(crash.finding().labels()));
         evaluate(1, Findings.NONE, crashes);
         assertThat(links.causes()).isEqualTo(Map.of("h2", "h1"));
         assertThat(links.plan().victims().get("program_down h2").text()).isEqualTo("h2 has the same fault");

@@ -63,10 +63,13 @@ final class FakeHost implements Exit.Source {
     private void startDaemon() {
         ProcFiles proc = new ProcFiles(root);
         table = new ProcessTable(proc, new Cgroups(root, root.resolve("sys")), "");
-        discovery = new Discovery(proc, table, (states, each) -> sockets.values().stream()
-                .flatMap(List::stream)
-                .filter(socket -> (states & 1 << socket.state()) != 0)
-                .forEach(each));
+        discovery = new Discovery(
+                proc,
+                table,
+                (states, each) -> sockets.values().stream()
+                        .flatMap(List::stream)
+                        .filter(socket -> (states & 1 << socket.state()) != 0)
+                        .forEach(each));
         tracker = new ServerTracker(
                 "db-1",
                 table,

@@ -221,8 +221,10 @@ class LogFormatsTest {
             assertThat(SyslogMessage.parse(mutated, "sender", 1, LogParser.forMessages(ZoneOffset.UTC))
                             .service())
                     .isNotEmpty();
-            SyslogMessage.frames(ByteBuffer.wrap(bytes), random.nextBoolean(), message -> assertThat(message)
-                    .isNotEmpty());
+            SyslogMessage.frames(
+                    ByteBuffer.wrap(bytes),
+                    random.nextBoolean(),
+                    message -> assertThat(message).isNotEmpty());
             JournalEntries journal = journal();
             journal.add(mutated, 0);
             assertThat(journal.take(true, false, 0)).hasSizeLessThan(2);

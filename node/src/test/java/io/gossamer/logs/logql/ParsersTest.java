@@ -107,13 +107,12 @@ class ParsersTest {
     }
 
     private String value(int depth) {
-        String value =
-                switch (random.nextInt(depth < 3 ? 6 : 4)) {
-                    case 0, 1 -> '"' + pick(TEXTS) + '"';
-                    case 2, 3 -> pick(SCALARS);
-                    case 4 -> object(depth + 1);
-                    default -> "[" + space() + several(3, ",", () -> value(depth + 1)) + "]";
-                };
+        String value = switch (random.nextInt(depth < 3 ? 6 : 4)) {
+            case 0, 1 -> '"' + pick(TEXTS) + '"';
+            case 2, 3 -> pick(SCALARS);
+            case 4 -> object(depth + 1);
+            default -> "[" + space() + several(3, ",", () -> value(depth + 1)) + "]";
+        };
         return space() + value + space();
     }
 

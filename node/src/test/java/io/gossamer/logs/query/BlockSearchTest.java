@@ -294,26 +294,19 @@ class BlockSearchTest {
         Predicate<String> inAnyCase = Pattern.compile(
                         Pattern.quote(edge), Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
                 .asPredicate();
-        Filter filter =
-                switch (random.nextInt(8)) {
-                    case 0 ->
-                        new Filter(
-                                "= " + quoted(edge) + " or " + quoted(other),
-                                line -> line.text().contains(edge)
-                                        || line.text().contains(other));
-                    case 1 ->
-                        new Filter(
-                                "~ " + quoted(regex + "$"), line -> line.text().endsWith(edge));
-                    case 2 -> new Filter("~ " + quoted("(?i)" + regex), line -> inAnyCase.test(line.text()));
-                    case 3 ->
-                        new Filter(
-                                "> " + quoted(edge + "<_>"), line -> line.text().startsWith(edge));
-                    case 4 ->
-                        new Filter(
-                                "> " + quoted("<_>" + edge), line -> line.text().endsWith(edge));
-                    default ->
-                        new Filter("= " + quoted(edge), line -> line.text().contains(edge));
-                };
+        Filter filter = switch (random.nextInt(8)) {
+            case 0 ->
+                new Filter(
+                        "= " + quoted(edge) + " or " + quoted(other),
+                        line -> line.text().contains(edge) || line.text().contains(other));
+            case 1 -> new Filter("~ " + quoted(regex + "$"), line -> line.text().endsWith(edge));
+            case 2 -> new Filter("~ " + quoted("(?i)" + regex), line -> inAnyCase.test(line.text()));
+            case 3 ->
+                new Filter("> " + quoted(edge + "<_>"), line -> line.text().startsWith(edge));
+            case 4 ->
+                new Filter("> " + quoted("<_>" + edge), line -> line.text().endsWith(edge));
+            default -> new Filter("= " + quoted(edge), line -> line.text().contains(edge));
+        };
         return new Filter(
                 sign + filter.text(), wanted ? filter.test() : filter.test().negate());
     }

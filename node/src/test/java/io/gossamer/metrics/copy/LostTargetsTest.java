@@ -31,8 +31,9 @@ class LostTargetsTest {
                         "up", Steps.instant(mesh.clock.wallMillis()), new QueryLimits(100_000, () -> false), view.all())
                 .series()
                 .stream()
-                .collect(Collectors.toMap(series -> series.labels().get("job"), series -> series.samples()
-                        .value(0)));
+                .collect(Collectors.toMap(
+                        series -> series.labels().get("job"),
+                        series -> series.samples().value(0)));
     }
 
     @Test

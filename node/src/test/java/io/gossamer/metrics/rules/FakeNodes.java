@@ -162,8 +162,10 @@ final class FakeNodes implements Nodes, Telemetry {
     @Override
     public QueryResult query(String text, Steps steps, Duration timeout, Set<NodeRef> members, List<String> missing) {
         QueryResult result = read(text, steps, name -> members.contains(ref(name)), named(missing));
-        members.stream().map(NodeRef::getName).filter(down::contains).forEach(name -> result.unreached()
-                .put(name, "no answer"));
+        members.stream()
+                .map(NodeRef::getName)
+                .filter(down::contains)
+                .forEach(name -> result.unreached().put(name, "no answer"));
         return result;
     }
 

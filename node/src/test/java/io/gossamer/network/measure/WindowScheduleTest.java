@@ -37,8 +37,10 @@ class WindowScheduleTest {
         start(3_456_000_000L);
         run(60);
 
-        assertThat(closed).hasSize(6).allSatisfy(window -> assertThat(window.startUnixMillis() % LENGTH)
-                .isZero());
+        assertThat(closed)
+                .hasSize(6)
+                .allSatisfy(
+                        window -> assertThat(window.startUnixMillis() % LENGTH).isZero());
         assertNamesRiseBy(LENGTH);
         assertThat(closed.get(5).endUnixMillis()).isBetween(clock.wallMillis() - LENGTH, clock.wallMillis());
     }

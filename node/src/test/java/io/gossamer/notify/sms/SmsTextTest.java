@@ -18,8 +18,9 @@ class SmsTextTest {
     })
     void splitsBetweenCharacters(String character, int count, int segments) {
         SmsText sms = SmsText.of(character.repeat(count), 10);
-        assertThat(sms.segments()).hasSize(segments).allMatch(segment -> segment.replace(character, "")
-                .isEmpty());
+        assertThat(sms.segments())
+                .hasSize(segments)
+                .allMatch(segment -> segment.replace(character, "").isEmpty());
         assertThat(sms.text()).isEqualTo(character.repeat(count));
     }
 

@@ -97,8 +97,9 @@ class CleanerTest implements Cleaner.Listener {
                                         .setTraceId(new TraceId(4, 5).bytes())
                                         .setSpanId(Ids.toBytes(6))
                                         .setTraceState(secret))));
-        assertThat(cleaner.spans(spans, NOW, this)).hasSameSizeAs(spans).noneMatch(record -> record.toString()
-                .contains("hunter2"));
+        assertThat(cleaner.spans(spans, NOW, this))
+                .hasSameSizeAs(spans)
+                .noneMatch(record -> record.toString().contains("hunter2"));
     }
 
     private static SpanRecord flat(String name, Span.Builder rest) {

@@ -321,9 +321,11 @@ class CodecFuzzTest {
 
     @Test
     void deepAndExplosiveBodiesAreRefused() {
-        AnyValue deep = Stream.iterate(AnyValue.getDefaultInstance(), inner -> AnyValue.newBuilder()
-                        .setArrayValue(ArrayValue.newBuilder().addValues(inner))
-                        .build())
+        AnyValue deep = Stream.iterate(
+                        AnyValue.getDefaultInstance(),
+                        inner -> AnyValue.newBuilder()
+                                .setArrayValue(ArrayValue.newBuilder().addValues(inner))
+                                .build())
                 .skip(40)
                 .findFirst()
                 .orElseThrow();

@@ -76,11 +76,12 @@ class TraceRouterTest {
         }
 
         assertThat(called).hasSizeLessThanOrEqualTo(20);
-        assertThat(traces).allSatisfy(trace -> assertThat(placement.owners(trace))
-                .allMatch(owner -> down.contains(owner)
-                        || routers.get(owner)
-                                .holders(trace, TraceRouter.SETTLE_MILLIS)
-                                .equals(List.of(holder))));
+        assertThat(traces)
+                .allSatisfy(trace -> assertThat(placement.owners(trace))
+                        .allMatch(owner -> down.contains(owner)
+                                || routers.get(owner)
+                                        .holders(trace, TraceRouter.SETTLE_MILLIS)
+                                        .equals(List.of(holder))));
     }
 
     @Test

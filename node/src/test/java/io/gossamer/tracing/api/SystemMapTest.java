@@ -144,8 +144,10 @@ class SystemMapTest {
                 .map(node -> new LoggedProgram("blog", node, Set.of("blog"), two))
                 .toList();
         assertThat(join("", logs).reply("blog").getNodesList())
-                .extracting(ServiceMapNode::getName, ServiceMapNode::getNodesCount, node -> node.getRequests()
-                        .getCount())
+                .extracting(
+                        ServiceMapNode::getName,
+                        ServiceMapNode::getNodesCount,
+                        node -> node.getRequests().getCount())
                 .containsExactly(tuple("blog", 2, 4L));
     }
 

@@ -52,12 +52,13 @@ abstract class ZipkinKit {
             nodes.add(EmbeddedNode.start(directory, "n" + i, settings));
             settings.put("network.join", "127.0.0.1:" + nodes.get(0).ports().gossip());
         }
-        await().atMost(Duration.ofMinutes(1)).until(() -> nodes.stream()
-                .map(node -> node.module(TraceQueryModule.class)
-                        .queries()
-                        .serviceNames(ServiceNamesRequest.getDefaultInstance())
-                        .getCoverage())
-                .allMatch(coverage -> coverage.getAsked() == size && coverage.getMissingCount() == 0));
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> nodes.stream()
+                        .map(node -> node.module(TraceQueryModule.class)
+                                .queries()
+                                .serviceNames(ServiceNamesRequest.getDefaultInstance())
+                                .getCoverage())
+                        .allMatch(coverage -> coverage.getAsked() == size && coverage.getMissingCount() == 0));
     }
 
     @AfterAll

@@ -125,8 +125,9 @@ class MetricArithmeticTest {
     void aSteadyRateIsSteadyAtAnyIntervalAndWritersAdd() throws Exception {
         for (boolean delta : List.of(false, true)) {
             writer("one" + delta, delta, 7, 1_800, 45, 10);
-            assertThat(points("one" + delta, 0, 3_600)).hasSize(30).allSatisfy(point -> assertThat(point.getValue())
-                    .isCloseTo(10, within(1e-6)));
+            assertThat(points("one" + delta, 0, 3_600))
+                    .hasSize(30)
+                    .allSatisfy(point -> assertThat(point.getValue()).isCloseTo(10, within(1e-6)));
             for (int interval : new int[] {10, 45, 60}) {
                 String name = "two" + delta + interval;
                 writer(name, delta, -1_000, 1_830, interval, 10);
@@ -145,10 +146,12 @@ class MetricArithmeticTest {
             sum("total", false, true, 0, nanos(90L * i), 900.0 * (i < 10 ? 1_000 + i : i - 9));
             sum("delta", true, true, 0, nanos(45L * i), 450);
         }
-        assertThat(points("total", 0, 3_600)).hasSize(29).allSatisfy(point -> assertThat(point.getValue())
-                .isCloseTo(10, within(1e-6)));
-        assertThat(points("delta", 60, 3_600)).hasSize(14).allSatisfy(point -> assertThat(point.getValue())
-                .isCloseTo(10, within(1e-6)));
+        assertThat(points("total", 0, 3_600))
+                .hasSize(29)
+                .allSatisfy(point -> assertThat(point.getValue()).isCloseTo(10, within(1e-6)));
+        assertThat(points("delta", 60, 3_600))
+                .hasSize(14)
+                .allSatisfy(point -> assertThat(point.getValue()).isCloseTo(10, within(1e-6)));
     }
 
     @Test

@@ -219,8 +219,12 @@ final class ServiceStatsPropertyTest {
             String what = when + ", pairing up to " + pairedSpansMax + ", " + request;
             assertThat(reply.getCoverage().getMissingList()).as(what).isEmpty();
             assertThat(reply.getCoverage().getWarningsList()).as(what).isEmpty();
-            compare(what, reply.getServicesList(), RequestStats::getService, requests, held -> held.span()
-                    .service());
+            compare(
+                    what,
+                    reply.getServicesList(),
+                    RequestStats::getService,
+                    requests,
+                    held -> held.span().service());
             compare(
                     what,
                     reply.getOperationsList(),

@@ -171,12 +171,15 @@ class TraceQlQueriesTest {
     @Test
     void attributesAreReadFromLargeDictionaries() throws Exception {
         // References, reference counts and lengths then take one to three bytes.
-        store(1, 200, id -> span(id).addAllAttributes(LongStream.range(0, 130)
-                        .mapToObj(i -> Attributes.of("k" + i, (id + 1) / 2 * 1_000 + i))
-                        .toList())
-                .addAttributes(Attributes.of("text", "x".repeat((int) id)))
-                .addAttributes(Attributes.of("n", id))
-                .setTraceState("y".repeat(id == 7 ? 20_000 : (int) id)));
+        store(
+                1,
+                200,
+                id -> span(id).addAllAttributes(LongStream.range(0, 130)
+                                .mapToObj(i -> Attributes.of("k" + i, (id + 1) / 2 * 1_000 + i))
+                                .toList())
+                        .addAttributes(Attributes.of("text", "x".repeat((int) id)))
+                        .addAttributes(Attributes.of("n", id))
+                        .setTraceState("y".repeat(id == 7 ? 20_000 : (int) id)));
         assertThat(run("{ span.k129 % 1000 = 129 && span.text != nil } | sum_over_time(span.n)")
                         .getSeries(0)
                         .getPoints(0)
@@ -554,8 +557,11 @@ class TraceQlQueriesTest {
 
     @Test
     void metricsQueriesCanBeCombined() throws Exception {
-        store(1, 11, id -> span(id).setName(id <= 4 ? "a" : id <= 9 ? "b" : "c")
-                .setStatus(Status.newBuilder().setCodeValue(id == 1 || id == 10 ? 2 : 0)));
+        store(
+                1,
+                11,
+                id -> span(id).setName(id <= 4 ? "a" : id <= 9 ? "b" : "c")
+                        .setStatus(Status.newBuilder().setCodeValue(id == 1 || id == 10 ? 2 : 0)));
         String ratio = "({ status = error } | rate() by(name)) / ({} | rate() by(name))";
 
         assertThat(values("({ status = error } | count_over_time()) / ({} | count_over_time())"))

@@ -397,8 +397,9 @@ final class TraceQueriesTest {
                 .isEqualTo(15);
 
         request.setPattern(summary.getPatterns(1).getId());
-        assertThat(mesh.logs.search(request.build()).getLogsList()).hasSize(15).allMatch(log -> log.getBody()
-                .contains("declined"));
+        assertThat(mesh.logs.search(request.build()).getLogsList())
+                .hasSize(15)
+                .allMatch(log -> log.getBody().contains("declined"));
         assertThat(mesh.logs.summarize(request.build()).getRecords()).isEqualTo(15);
     }
 

@@ -217,12 +217,11 @@ class WorkloadRulesTest {
         WorkloadTracker next = leader(clock, firing);
         assertThat(troubleOf(next, clock, wrong, ready, ready).map(Assessment::summary))
                 .contains("shop/cart has no ready endpoint: the service front selects none of its pods");
-        Optional<Assessment> after =
-                switch (ending) {
-                    case "repaired" -> troubleOf(next, clock, right, ready, ready);
-                    case "deleted" -> troubleOf(next, clock, List.of(service("unused", "other")), ready, ready);
-                    default -> troubleOf(next, clock, wrong);
-                };
+        Optional<Assessment> after = switch (ending) {
+            case "repaired" -> troubleOf(next, clock, right, ready, ready);
+            case "deleted" -> troubleOf(next, clock, List.of(service("unused", "other")), ready, ready);
+            default -> troubleOf(next, clock, wrong);
+        };
         assertThat(after).isEmpty();
     }
 

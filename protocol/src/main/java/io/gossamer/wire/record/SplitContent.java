@@ -331,18 +331,17 @@ final class SplitContent {
 
     /** Negative: it does not end, or is of no type that has a length. */
     private static int afterValue(byte[] bytes, int at, int tag) {
-        long end =
-                switch (tag & 7) {
-                    case VARINT -> afterVarint(bytes, at);
-                    case FIXED64 -> at + Long.BYTES;
-                    case FIXED32 -> at + Integer.BYTES;
-                    case LENGTH -> {
-                        int value = afterVarint(bytes, at);
-                        long length = value < 0 ? -1 : varint(bytes, at);
-                        yield length < 0 ? -1 : value + length;
-                    }
-                    default -> -1;
-                };
+        long end = switch (tag & 7) {
+            case VARINT -> afterVarint(bytes, at);
+            case FIXED64 -> at + Long.BYTES;
+            case FIXED32 -> at + Integer.BYTES;
+            case LENGTH -> {
+                int value = afterVarint(bytes, at);
+                long length = value < 0 ? -1 : varint(bytes, at);
+                yield length < 0 ? -1 : value + length;
+            }
+            default -> -1;
+        };
         return end > bytes.length ? -1 : (int) end;
     }
 }

@@ -206,14 +206,13 @@ public final class StampExtensions {
         if (!intact) {
             return INTEGRITY;
         }
-        int bytes =
-                switch (extension.type) {
-                    case EXTRA_PADDING -> extension.length;
-                    case TIMESTAMP_INFORMATION, CLASS_OF_SERVICE -> 4;
-                    case DIRECT_MEASUREMENT -> 12;
-                    case FOLLOW_UP_TELEMETRY, HMAC -> 16;
-                    default -> -1;
-                };
+        int bytes = switch (extension.type) {
+            case EXTRA_PADDING -> extension.length;
+            case TIMESTAMP_INFORMATION, CLASS_OF_SERVICE -> 4;
+            case DIRECT_MEASUREMENT -> 12;
+            case FOLLOW_UP_TELEMETRY, HMAC -> 16;
+            default -> -1;
+        };
         boolean understood = bytes >= 0
                 && (extension.type != CLASS_OF_SERVICE || facts.trafficClass().isPresent())
                 && (extension.type != HMAC || key.isPresent());

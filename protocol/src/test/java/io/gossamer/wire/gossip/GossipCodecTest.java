@@ -155,8 +155,9 @@ class GossipCodecTest {
                                 .setSignature(ByteString.copyFrom(new byte[64]))))
                 .build();
         assertThatThrownBy(() -> GossipCodec.decode(1, packet.toByteArray()))
-                .isInstanceOfSatisfying(MalformedPacketException.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        MalformedPacketException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
     @Test

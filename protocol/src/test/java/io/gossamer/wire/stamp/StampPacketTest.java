@@ -114,8 +114,9 @@ class StampPacketTest {
         refusedRequest("too_long", new byte[StampPacket.BYTES_MAX + 1]);
         refusedRequest("error_estimate", new byte[44]);
         assertThatThrownBy(() -> StampPacket.readReply(ByteBuffer.wrap(new byte[40])))
-                .isInstanceOfSatisfying(MalformedPacketException.class, bad -> assertThat(bad.reason())
-                        .isEqualTo("too_short"));
+                .isInstanceOfSatisfying(
+                        MalformedPacketException.class,
+                        bad -> assertThat(bad.reason()).isEqualTo("too_short"));
     }
 
     @Property(tries = 2000)
@@ -146,8 +147,9 @@ class StampPacketTest {
 
     private static void refusedRequest(String reason, byte[] packet) {
         assertThatThrownBy(() -> StampPacket.readRequest(ByteBuffer.wrap(packet)))
-                .isInstanceOfSatisfying(MalformedPacketException.class, bad -> assertThat(bad.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        MalformedPacketException.class,
+                        bad -> assertThat(bad.reason()).isEqualTo(reason));
     }
 
     private static ErrorEstimate anyError(Random random) {

@@ -52,12 +52,14 @@ class StampTrustTest {
     void whoRequiresAKeySaysWhyNot() {
         StampTrust strict = StampTrust.of(Stage.REQUIRE, KEY);
         assertThatThrownBy(() -> strict.vouchedBy(sent(StampTrust.OPEN)))
-                .isInstanceOfSatisfying(MalformedPacketException.class, refused -> assertThat(refused.reason())
-                        .isEqualTo("not_authenticated"));
+                .isInstanceOfSatisfying(
+                        MalformedPacketException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo("not_authenticated"));
         StampTrust other = StampTrust.of(Stage.REQUIRE, StampKey.ofMesh("gossamer", "sixteen characters"));
         assertThatThrownBy(() -> strict.vouchedBy(sent(other)))
-                .isInstanceOfSatisfying(MalformedPacketException.class, refused -> assertThat(refused.reason())
-                        .isEqualTo("hmac"));
+                .isInstanceOfSatisfying(
+                        MalformedPacketException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo("hmac"));
     }
 
     @Test

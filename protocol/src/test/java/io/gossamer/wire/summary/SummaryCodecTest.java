@@ -107,8 +107,9 @@ class SummaryCodecTest {
         LinkSummaryRecord record = lie.apply(SummaryCodec.encode(anySummary(new Random(4))).toBuilder())
                 .build();
         assertThatThrownBy(() -> SummaryCodec.decode(record))
-                .isInstanceOfSatisfying(MalformedPacketException.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        MalformedPacketException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
     private static LinkSummary anySummary(Random random) {
@@ -222,8 +223,9 @@ class SummaryCodecTest {
 
     private static void refused(LinkSummaryRecord record, String reason) {
         assertThatThrownBy(() -> SummaryCodec.decode(record))
-                .isInstanceOfSatisfying(MalformedPacketException.class, refused -> assertThat(refused.reason())
-                        .isEqualTo(reason));
+                .isInstanceOfSatisfying(
+                        MalformedPacketException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(reason));
     }
 
     private static Quantiles anyQuantiles(Random random, boolean tail) {

@@ -27,10 +27,12 @@ public final class Catalog {
 
     /** An id that was never recorded is named by its first digits. */
     public SeriesEnd get(NodeId id) throws StorageException {
-        return table.get(id.bytes()).flatMap(Catalog::parse).orElseGet(() -> SeriesEnd.newBuilder()
-                .setId(id.toString())
-                .setName(id.shortText())
-                .build());
+        return table.get(id.bytes())
+                .flatMap(Catalog::parse)
+                .orElseGet(() -> SeriesEnd.newBuilder()
+                        .setId(id.toString())
+                        .setName(id.shortText())
+                        .build());
     }
 
     public List<SeriesEnd> find(Predicate<SeriesEnd> wanted) throws StorageException {

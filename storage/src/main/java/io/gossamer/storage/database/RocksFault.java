@@ -54,17 +54,15 @@ enum RocksFault {
     }
 
     StorageException exception(String what, RocksDBException wrong) {
-        String why =
-                switch (this) {
-                    case DAMAGE -> "history is damaged (" + wrong.getMessage() + ")";
-                    case NO_SPACE -> "the disk is full: free some space";
-                    case HELD ->
-                        "another process has locked the history database: stop it (" + wrong.getMessage() + ")";
-                    case INCOMPATIBLE ->
-                        "it was written by another version and has been left unchanged: run that version, or move the directory away ("
-                                + wrong.getMessage() + ")";
-                    case OTHER -> String.valueOf(wrong.getMessage());
-                };
+        String why = switch (this) {
+            case DAMAGE -> "history is damaged (" + wrong.getMessage() + ")";
+            case NO_SPACE -> "the disk is full: free some space";
+            case HELD -> "another process has locked the history database: stop it (" + wrong.getMessage() + ")";
+            case INCOMPATIBLE ->
+                "it was written by another version and has been left unchanged: run that version, or move the directory away ("
+                        + wrong.getMessage() + ")";
+            case OTHER -> String.valueOf(wrong.getMessage());
+        };
         return new StorageException(what + ": " + why, wrong);
     }
 }

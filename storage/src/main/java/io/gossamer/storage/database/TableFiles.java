@@ -42,8 +42,10 @@ public final class TableFiles {
     /** Oldest content first. A compaction gives old rows a high file number, so the manifest decides as far as it is readable. */
     public static List<Path> list(Path directory) throws IOException {
         Map<String, Integer> levels = new HashMap<>();
-        readOnly(directory, (db, families) -> db.getLiveFilesMetaData()
-                .forEach(file -> levels.put(file.fileName().replace("/", ""), file.level())));
+        readOnly(
+                directory,
+                (db, families) -> db.getLiveFilesMetaData()
+                        .forEach(file -> levels.put(file.fileName().replace("/", ""), file.level())));
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.toString().endsWith(".sst"))
                     .sorted(Comparator.comparingInt((Path file) ->

@@ -154,8 +154,10 @@ public final class SeriesCopy implements AutoCloseable {
         long[] bytes = {0};
         Rows.scan(handle, Family.SERIES_LOG, new byte[0], SampleLog.key(0), (key, row) -> {
             byte[] samples = row.value();
-            SampleLog.decode(samples, (id, time, value, payload) -> heads.computeIfAbsent(id, absent -> new Head())
-                    .add(time, value, payload));
+            SampleLog.decode(
+                    samples,
+                    (id, time, value, payload) ->
+                            heads.computeIfAbsent(id, absent -> new Head()).add(time, value, payload));
             bytes[0] += samples.length;
             if (bytes[0] > SeriesLimits.HEAD_BYTES_MAX) {
                 store.writer.putHeads(handle, heads);

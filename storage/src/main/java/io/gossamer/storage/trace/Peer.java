@@ -134,13 +134,12 @@ public record Peer(Type type, String name) {
 
     /** @param values of {@link #KEYS} */
     static Peer of(SpanKind kind, String remoteService, @Nullable String[] values) {
-        Peer described =
-                switch (kind) {
-                    case SPAN_KIND_SERVER ->
-                        named(Type.ADDRESS, address(either(values, HOST, OWN_HOST), either(values, PORT, OWN_PORT)));
-                    case SPAN_KIND_CLIENT, SPAN_KIND_PRODUCER, SPAN_KIND_CONSUMER -> called(kind, values);
-                    default -> NONE;
-                };
+        Peer described = switch (kind) {
+            case SPAN_KIND_SERVER ->
+                named(Type.ADDRESS, address(either(values, HOST, OWN_HOST), either(values, PORT, OWN_PORT)));
+            case SPAN_KIND_CLIENT, SPAN_KIND_PRODUCER, SPAN_KIND_CONSUMER -> called(kind, values);
+            default -> NONE;
+        };
         if (remoteService.isEmpty() || kind == SpanKind.SPAN_KIND_SERVER) {
             return described;
         }

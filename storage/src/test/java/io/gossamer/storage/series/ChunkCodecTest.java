@@ -36,15 +36,14 @@ class ChunkCodecTest {
         for (int count = 1 + random.nextInt(200); count > 0; count--) {
             time += random.nextInt(4) == 0 ? 1 + random.nextLong(1L << random.nextInt(30)) : 15_000;
             total += random.nextInt(3) == 0 ? random.nextLong() >> random.nextInt(8, 64) : 0;
-            double value =
-                    switch (kind) {
-                        case 0 -> (double) total;
-                        case 1 -> total / 100.0;
-                        case 2 -> 4096.0 * random.nextInt(100);
-                        case 3 -> random.nextGaussian();
-                        case 4 -> Double.longBitsToDouble(random.nextLong());
-                        default -> 1;
-                    };
+            double value = switch (kind) {
+                case 0 -> (double) total;
+                case 1 -> total / 100.0;
+                case 2 -> 4096.0 * random.nextInt(100);
+                case 3 -> random.nextGaussian();
+                case 4 -> Double.longBitsToDouble(random.nextLong());
+                default -> 1;
+            };
             boolean payload = random.nextInt(8 * oddEvery) == 0;
             points.add(
                     time,

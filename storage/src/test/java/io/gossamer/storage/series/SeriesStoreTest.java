@@ -209,8 +209,10 @@ class SeriesStoreTest {
         do {
             int atLeast = written.get();
             store.select(
-                    List.of(equal("__name__", "a")), 0, Long.MAX_VALUE, (labels, points) -> assertThat(points.size())
-                            .isGreaterThanOrEqualTo(atLeast));
+                    List.of(equal("__name__", "a")),
+                    0,
+                    Long.MAX_VALUE,
+                    (labels, points) -> assertThat(points.size()).isGreaterThanOrEqualTo(atLeast));
         } while (!writing.isDone());
         writing.join();
     }

@@ -133,15 +133,14 @@ final class Frames {
 
     private static ByteString rewrite(Frame frame, BiFunction<String, Object, Object> byField) {
         EvidenceFrame evidence = evidence(frame);
-        Message message =
-                switch (frame.type()) {
-                    case TRACES -> parse(ExportTraceServiceRequest.parser(), frame.body());
-                    case LOGS -> parse(ExportLogsServiceRequest.parser(), frame.body());
-                    case METRICS -> parse(ExportMetricsServiceRequest.parser(), frame.body());
-                    case EVIDENCE ->
-                        evidence.hasLogs() ? parse(ExportLogsServiceRequest.parser(), evidence.getLogs()) : evidence;
-                    case WEBHOOK -> throw new IllegalArgumentException("a webhook cannot be varied");
-                };
+        Message message = switch (frame.type()) {
+            case TRACES -> parse(ExportTraceServiceRequest.parser(), frame.body());
+            case LOGS -> parse(ExportLogsServiceRequest.parser(), frame.body());
+            case METRICS -> parse(ExportMetricsServiceRequest.parser(), frame.body());
+            case EVIDENCE ->
+                evidence.hasLogs() ? parse(ExportLogsServiceRequest.parser(), evidence.getLogs()) : evidence;
+            case WEBHOOK -> throw new IllegalArgumentException("a webhook cannot be varied");
+        };
         ByteString body = ((Message) rewrite("", message, byField)).toByteString();
         return evidence.hasLogs() ? evidence.toBuilder().setLogs(body).build().toByteString() : body;
     }

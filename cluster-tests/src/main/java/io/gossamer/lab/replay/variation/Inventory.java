@@ -28,8 +28,9 @@ final class Inventory {
 
     static Map<String, Inventory> byHost(RecordedRun run) {
         Map<String, Inventory> hosts = new TreeMap<>();
-        run.frames().forEach(frame -> hosts.computeIfAbsent(frame.node(), first -> new Inventory())
-                .add(frame));
+        run.frames()
+                .forEach(frame -> hosts.computeIfAbsent(frame.node(), first -> new Inventory())
+                        .add(frame));
         return hosts;
     }
 

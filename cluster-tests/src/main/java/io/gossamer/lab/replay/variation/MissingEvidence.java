@@ -46,8 +46,10 @@ final class MissingEvidence {
                     .map(frame -> Frames.withLeader(frame, leader -> withoutHost(leader.build(), host)))
                     .toList();
             if (!hosts.isEmpty()) {
-                trials.add(new Trial("without " + host, run.with(hosts, scenarios, frames), each -> each.guilty()
-                        .contains(address)));
+                trials.add(new Trial(
+                        "without " + host,
+                        run.with(hosts, scenarios, frames),
+                        each -> each.guilty().contains(address)));
             }
         });
         return trials;

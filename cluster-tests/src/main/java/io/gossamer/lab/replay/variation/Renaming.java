@@ -28,10 +28,11 @@ final class Renaming {
                 .filter(name ->
                         name.matches("[a-z-]{4,}") && Product.ofProgram(name).isEmpty() && !Product.isRuntime(name))
                 .forEach(old::add);
-        run.frames().forEach(frame -> Frames.evidence(frame)
-                .getLeader()
-                .getTargetsList()
-                .forEach(target -> old.add(target.getName())));
+        run.frames()
+                .forEach(frame -> Frames.evidence(frame)
+                        .getLeader()
+                        .getTargetsList()
+                        .forEach(target -> old.add(target.getName())));
         Map<String, String> names = new TreeMap<>();
         old.forEach(name -> names.put(name, newName(random)));
         // A site is named by the file of its access log.
@@ -83,8 +84,11 @@ final class Renaming {
             if (cache.size() >= CACHED_TEXTS_MAX) {
                 cache.clear();
             }
-            return cache.computeIfAbsent(text, first -> words.matcher(text)
-                    .replaceAll(word -> Matcher.quoteReplacement(anyCase.getOrDefault(word.group(), word.group()))));
+            return cache.computeIfAbsent(
+                    text,
+                    first -> words.matcher(text)
+                            .replaceAll(word ->
+                                    Matcher.quoteReplacement(anyCase.getOrDefault(word.group(), word.group()))));
         };
     }
 }

@@ -155,8 +155,10 @@ final class Retiming {
             seconds.add(second + RAMP_SECONDS * ramps);
             return seconds;
         };
-        return new Trial("", retime(run, new Pauses(pauses), schedule), scenario -> growing.stream()
-                .anyMatch(each -> each.name().equals(scenario.name())));
+        return new Trial(
+                "",
+                retime(run, new Pauses(pauses), schedule),
+                scenario -> growing.stream().anyMatch(each -> each.name().equals(scenario.name())));
     }
 
     /** A frozen program, a lossy link or a target that is down would contradict requests that nearly all succeed. */

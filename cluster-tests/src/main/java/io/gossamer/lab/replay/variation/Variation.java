@@ -62,21 +62,20 @@ public enum Variation {
                 new Random(new SplittableRandom(seed + truth.application().hashCode()).nextLong());
         Recording other =
                 new Recording(library.resolve(truth.application().equals("wordpress") ? "redmine" : "wordpress"));
-        List<Trial> trials =
-                switch (this) {
-                    case RECORDED -> List.of(Trial.of(complete));
-                    case RENAMED -> List.of(Renaming.of(run, random));
-                    case REPLICA -> List.of(AddedReplica.of(run, random));
-                    case QUIET -> List.of(Retiming.quiet(run));
-                    case GRADUAL -> List.of(Retiming.gradual(run, random));
-                    case NOISY -> List.of(Distractions.of(run, RecordedRun.read(other), random));
-                    case NO_DAEMON -> MissingEvidence.daemon(run);
-                    case NO_SOCKETS -> MissingEvidence.frames(run, EvidenceFrame::hasSockets);
-                    case NO_LOGS -> MissingEvidence.logs(run);
-                    case NO_CHANGES -> MissingEvidence.frames(run, EvidenceFrame::hasChange);
-                    case NO_CALLS -> MissingEvidence.frames(run, EvidenceFrame::hasCalls);
-                    case NO_TARGETS -> MissingEvidence.targets(run);
-                };
+        List<Trial> trials = switch (this) {
+            case RECORDED -> List.of(Trial.of(complete));
+            case RENAMED -> List.of(Renaming.of(run, random));
+            case REPLICA -> List.of(AddedReplica.of(run, random));
+            case QUIET -> List.of(Retiming.quiet(run));
+            case GRADUAL -> List.of(Retiming.gradual(run, random));
+            case NOISY -> List.of(Distractions.of(run, RecordedRun.read(other), random));
+            case NO_DAEMON -> MissingEvidence.daemon(run);
+            case NO_SOCKETS -> MissingEvidence.frames(run, EvidenceFrame::hasSockets);
+            case NO_LOGS -> MissingEvidence.logs(run);
+            case NO_CHANGES -> MissingEvidence.frames(run, EvidenceFrame::hasChange);
+            case NO_CALLS -> MissingEvidence.frames(run, EvidenceFrame::hasCalls);
+            case NO_TARGETS -> MissingEvidence.targets(run);
+        };
         return trials.stream().filter(trial -> !trial.scored().isEmpty()).toList();
     }
 }

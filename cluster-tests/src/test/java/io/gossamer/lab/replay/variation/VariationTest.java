@@ -50,9 +50,10 @@ class VariationTest {
     void noOldNameIsLeftAndTheSeedChoosesTheNewOnes() throws IOException {
         RecordedRun renamed = varied(Variation.RENAMED);
 
-        assertThat(renamed.frames()).hasSameSizeAs(run.frames()).allSatisfy(frame -> assertThat(
-                        frame.node() + frame.body().toStringUtf8())
-                .doesNotContain("blog-1", "front-page", "archiver"));
+        assertThat(renamed.frames())
+                .hasSameSizeAs(run.frames())
+                .allSatisfy(frame -> assertThat(frame.node() + frame.body().toStringUtf8())
+                        .doesNotContain("blog-1", "front-page", "archiver"));
         assertThat(renamed.truth())
                 .isEqualTo(varied(Variation.RENAMED).truth())
                 .isNotEqualTo(

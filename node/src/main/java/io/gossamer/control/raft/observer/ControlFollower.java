@@ -182,10 +182,11 @@ public final class ControlFollower {
                 sources.add(member.id());
             }
         }
-        last.filter(heard -> heard.header().epoch() >= epoch).ifPresent(heard -> heard.header().voters().stream()
-                .map(RaftView.Voter::node)
-                .filter(node -> !node.equals(setup.self()) && !sources.contains(node))
-                .forEach(sources::add));
+        last.filter(heard -> heard.header().epoch() >= epoch)
+                .ifPresent(heard -> heard.header().voters().stream()
+                        .map(RaftView.Voter::node)
+                        .filter(node -> !node.equals(setup.self()) && !sources.contains(node))
+                        .forEach(sources::add));
         if (!sources.isEmpty()) {
             java.util.Collections.rotate(sources, Math.floorMod(setup.self().hashCode(), sources.size()));
         }

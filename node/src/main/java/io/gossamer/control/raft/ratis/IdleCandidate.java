@@ -31,7 +31,8 @@ public final class IdleCandidate {
         }
         Thread[] threads = new Thread[THREADS_MAX];
         int count = division.getThreadGroup().enumerate(threads);
-        return Stream.of(threads).limit(count).noneMatch(thread -> thread.getName()
-                .contains("LeaderElection"));
+        return Stream.of(threads)
+                .limit(count)
+                .noneMatch(thread -> thread.getName().contains("LeaderElection"));
     }
 }

@@ -51,8 +51,8 @@ public final class VoteQuery {
                 .ifPresent(key ->
                         request.setGroupId(ByteString.copyFrom(key.groupId().bytes())));
         CompletableFuture<CheckVoteReply> answer = new CompletableFuture<>();
-        CompletableFuture<?>[] calls = voters().map(
-                        voter -> call(voter, request.build()).thenAccept(reply -> {
+        CompletableFuture<?>[] calls = voters().map(voter -> call(voter, request.build())
+                        .thenAccept(reply -> {
                             if (reply.getVote() != Vote.NOT_LEADER) {
                                 answer.complete(reply);
                             }

@@ -37,12 +37,11 @@ public record HttpReply(int status, String contentType, byte[] body, Map<String,
     }
 
     public static HttpReply of(CallFailure failure) {
-        Map<String, String> headers =
-                switch (failure.kind().httpStatus()) {
-                    case 401 -> Map.of("www-authenticate", "Bearer realm=\"gossamer\"");
-                    case 503 -> Map.of("retry-after", "1");
-                    default -> Map.of();
-                };
+        Map<String, String> headers = switch (failure.kind().httpStatus()) {
+            case 401 -> Map.of("www-authenticate", "Bearer realm=\"gossamer\"");
+            case 503 -> Map.of("retry-after", "1");
+            default -> Map.of();
+        };
         return error(failure.kind().httpStatus(), failure.getMessage(), failure.hint(), headers);
     }
 

@@ -64,9 +64,12 @@ public final class Downloads implements HttpStream {
         if (HttpMethod.HEAD.equals(call.method())) {
             return Optional.of(new HttpReply(200, download.contentType(), new byte[0], download.headers()));
         }
-        return places.begin(context, call, () -> Niceness.threads("gossamer-download")
-                .newThread(() -> send(context.channel(), call, download))
-                .start());
+        return places.begin(
+                context,
+                call,
+                () -> Niceness.threads("gossamer-download")
+                        .newThread(() -> send(context.channel(), call, download))
+                        .start());
     }
 
     private static void send(Channel channel, HttpCall call, Download download) {

@@ -37,20 +37,19 @@ final class OwnTrouble implements EntityRule {
     }
 
     static Optional<Fault> fault(Entity entity, Observation seen, Scene scene) {
-        Optional<Mechanism> mechanism =
-                switch (seen.kind()) {
-                    case LIMIT, SHORTAGE -> Optional.of(Mechanism.LIMIT);
-                    case ERROR, REFUSED, CERTIFICATE -> Optional.of(Mechanism.ERROR);
-                    case SATURATED, QUEUED, TIMEOUT -> Optional.of(Mechanism.SATURATED);
-                    case CLOSED ->
-                        Optional.of(Mechanism.CLOSED)
-                                .filter(closed ->
-                                        entity.role() == Product.Role.STORE && !isOfNewContainer(entity, seen, scene));
-                    case BUSY -> Optional.of(Mechanism.BUSY);
-                    case WARNING, DOUBTFUL -> Optional.of(Mechanism.WARNING);
-                    case FAILING -> Optional.of(Mechanism.FAILING);
-                    default -> Optional.empty();
-                };
+        Optional<Mechanism> mechanism = switch (seen.kind()) {
+            case LIMIT, SHORTAGE -> Optional.of(Mechanism.LIMIT);
+            case ERROR, REFUSED, CERTIFICATE -> Optional.of(Mechanism.ERROR);
+            case SATURATED, QUEUED, TIMEOUT -> Optional.of(Mechanism.SATURATED);
+            case CLOSED ->
+                Optional.of(Mechanism.CLOSED)
+                        .filter(closed ->
+                                entity.role() == Product.Role.STORE && !isOfNewContainer(entity, seen, scene));
+            case BUSY -> Optional.of(Mechanism.BUSY);
+            case WARNING, DOUBTFUL -> Optional.of(Mechanism.WARNING);
+            case FAILING -> Optional.of(Mechanism.FAILING);
+            default -> Optional.empty();
+        };
         boolean rare =
                 seen.value() < Math.min(scene.failures() / FAILURES_PER_LINE_MAX, CauseThresholds.MATCHING_LINES_MAX);
         return mechanism

@@ -94,9 +94,11 @@ public final class Scene {
 
     private Observation withMention(Observation seen, Entity author) {
         return isOfUnnamedCall(seen)
-                ? mentioned.computeIfAbsent(seen, first -> Mentions.in(seen.quotation(), author, topology)
-                        .map(seen::pointingAt)
-                        .orElse(seen))
+                ? mentioned.computeIfAbsent(
+                        seen,
+                        first -> Mentions.in(seen.quotation(), author, topology)
+                                .map(seen::pointingAt)
+                                .orElse(seen))
                 : seen;
     }
 
@@ -149,8 +151,9 @@ public final class Scene {
     }
 
     Stream<Pointer> pointers(Entity caller, Kind... kinds) {
-        return signs(caller, kinds).flatMap(sign -> callees(caller, sign.seen()).stream()
-                .map(callee -> new Pointer(sign.seen(), callee, sign.assumptions())));
+        return signs(caller, kinds)
+                .flatMap(sign -> callees(caller, sign.seen()).stream()
+                        .map(callee -> new Pointer(sign.seen(), callee, sign.assumptions())));
     }
 
     /** What an observation of the caller points at. A store that names a product speaks of itself, and a proxy logs the failures that are its own. */
@@ -219,8 +222,9 @@ public final class Scene {
 
     /** Whether the change is of a file that the messages of an entity name. */
     public boolean isNamedBy(Entity author, Observation change) {
-        return change.pointsAt().stream().anyMatch(file -> site.about(author)
-                .anyMatch(said -> said.isMessage() && said.quotation().contains(file.name())));
+        return change.pointsAt().stream()
+                .anyMatch(file -> site.about(author)
+                        .anyMatch(said -> said.isMessage() && said.quotation().contains(file.name())));
     }
 
     /** Its latest change just before the onset. */

@@ -1,5 +1,11 @@
 package io.gossamer.history.reports.render;
 
+import io.gossamer.proto.NetworkReport;
+import java.awt.Color;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.stream.Stream;
 import org.openpdf.text.Document;
 import org.openpdf.text.Element;
 import org.openpdf.text.Image;
@@ -11,12 +17,6 @@ import org.openpdf.text.pdf.PdfPTable;
 import org.openpdf.text.pdf.PdfPageEventHelper;
 import org.openpdf.text.pdf.PdfTemplate;
 import org.openpdf.text.pdf.PdfWriter;
-import io.gossamer.proto.NetworkReport;
-import java.awt.Color;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.util.List;
-import java.util.stream.Stream;
 
 /** Renders a report as A4 pages. Runs in the process that {@link PdfProcess} starts. */
 public final class PdfReport {

@@ -72,9 +72,10 @@ public final class InboundPeers {
                 peers.computeIfAbsent(node, unseen -> new Peer(node, reflector.getAddress(), nowNanos)).address =
                         reflector.getAddress());
         bySession.clear();
-        peers.values().forEach(peer -> bySession
-                .computeIfAbsent(SessionIds.of(peer.node, self), unseen -> new ArrayList<>(1))
-                .add(peer));
+        peers.values()
+                .forEach(peer -> bySession
+                        .computeIfAbsent(SessionIds.of(peer.node, self), unseen -> new ArrayList<>(1))
+                        .add(peer));
     }
 
     /** Is this where a peer's reflector listens? Requests never come from there: two reflectors would answer each other. */

@@ -140,8 +140,9 @@ public final class TargetProber implements AutoCloseable {
         }
         outcome.rttNanos().ifPresent(nanos -> reply.setRttSeconds(nanos / 1e9));
         outcome.phaseNanos().forEach((phase, nanos) -> reply.putPhaseSeconds(phase, nanos / 1e9));
-        outcome.certificate().ifPresent(first -> reply.setCertificateSubject(first.subject())
-                .setCertificateEnds(Timestamps.fromMillis(first.endsUnixMillis())));
+        outcome.certificate()
+                .ifPresent(first -> reply.setCertificateSubject(first.subject())
+                        .setCertificateEnds(Timestamps.fromMillis(first.endsUnixMillis())));
         return reply.build();
     }
 

@@ -51,9 +51,11 @@ public record TargetSpec(
                                 options.getCertPem(),
                                 options.getKeyPem(),
                                 !record.getAnyCertificate())),
-                InvalidTargetException.at("proxy", () -> Optional.of(options.getProxy())
-                        .filter(given -> !given.isEmpty())
-                        .map(Proxy::parse)),
+                InvalidTargetException.at(
+                        "proxy",
+                        () -> Optional.of(options.getProxy())
+                                .filter(given -> !given.isEmpty())
+                                .map(Proxy::parse)),
                 InvalidTargetException.at(
                         "server_name",
                         () -> options.getServerName().isEmpty()

@@ -139,9 +139,10 @@ public final class TargetTrack {
         }
         newest.ifPresent(outcome -> {
             summary.putAllPhaseNanos(outcome.phaseNanos());
-            outcome.certificate().ifPresent(certificate -> summary.setCertificateEndsUnixMillis(
-                            Math.max(0, certificate.endsUnixMillis()))
-                    .setCertificateSubject(certificate.subject()));
+            outcome.certificate()
+                    .ifPresent(certificate -> summary.setCertificateEndsUnixMillis(
+                                    Math.max(0, certificate.endsUnixMillis()))
+                            .setCertificateSubject(certificate.subject()));
         });
         return summary.build();
     }

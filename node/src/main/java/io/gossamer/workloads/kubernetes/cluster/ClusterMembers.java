@@ -157,8 +157,9 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
                 List<Member> silent =
                         picture.members().stream().filter(SharedHosts::isSilent).toList();
                 yield !silent.isEmpty()
-                                && silent.stream().allMatch(member -> ofUnreachable(picture, member)
-                                        .equals(LEAVING))
+                                && silent.stream()
+                                        .allMatch(member ->
+                                                ofUnreachable(picture, member).equals(LEAVING))
                         ? LEAVING
                         : "";
             }
@@ -227,8 +228,9 @@ public record ClusterMembers(Supplier<Optional<ClusterWatcher>> cluster)
                 .toList();
         return alerts.stream()
                 .filter(own -> own.getKey().equals(key))
-                .flatMap(own -> alerts.stream().filter(alert -> alert.getLabelsOrThrow(SharedHosts.TAG)
-                        .equals(own.getLabelsOrThrow(SharedHosts.TAG))))
+                .flatMap(own -> alerts.stream()
+                        .filter(alert ->
+                                alert.getLabelsOrThrow(SharedHosts.TAG).equals(own.getLabelsOrThrow(SharedHosts.TAG))))
                 .min(Comparator.comparingLong(
                                 (AlertRecord alert) -> alert.getPendingAt().getStateNanos())
                         .thenComparing(AlertRecord::getKey))

@@ -109,8 +109,9 @@ public final class KubernetesDiscovery implements Discovery {
             seenChanges = changes;
             groups = (isOfEndpoints()
                             ? endpoints()
-                            : all(config.role()).flatMap(found -> found.targets().stream()
-                                    .map(target -> group(target, List.of(found.labels())))))
+                            : all(config.role())
+                                    .flatMap(found -> found.targets().stream()
+                                            .map(target -> group(target, List.of(found.labels())))))
                     .toList();
         }
         return groups;

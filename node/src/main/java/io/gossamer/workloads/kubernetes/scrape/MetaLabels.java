@@ -188,26 +188,27 @@ final class MetaLabels {
     static Found endpoints(Fields endpoints, String node) {
         List<Target> targets = endpoints
                 .items("subsets")
-                .flatMap(subset -> Stream.of("addresses", "notReadyAddresses").flatMap(list -> subset.items(list)
-                        .filter(each -> isOn(each, node))
-                        .flatMap(each -> subset.items("ports")
-                                .map(port -> new Target(
-                                        address(each.text("ip"), port.text("port")),
-                                        Map.of(
-                                                "endpoint_ready",
-                                                String.valueOf(list.equals("addresses")),
-                                                "endpoint_hostname",
-                                                each.text("hostname"),
-                                                "endpoint_node_name",
-                                                each.text("nodeName"),
-                                                "endpoint_port_name",
-                                                port.text("name"),
-                                                "endpoint_port_protocol",
-                                                port.text("protocol"),
-                                                "endpoint_address_target_kind",
-                                                each.text("targetRef", "kind"),
-                                                "endpoint_address_target_name",
-                                                each.text("targetRef", "name")))))))
+                .flatMap(subset -> Stream.of("addresses", "notReadyAddresses")
+                        .flatMap(list -> subset.items(list)
+                                .filter(each -> isOn(each, node))
+                                .flatMap(each -> subset.items("ports")
+                                        .map(port -> new Target(
+                                                address(each.text("ip"), port.text("port")),
+                                                Map.of(
+                                                        "endpoint_ready",
+                                                        String.valueOf(list.equals("addresses")),
+                                                        "endpoint_hostname",
+                                                        each.text("hostname"),
+                                                        "endpoint_node_name",
+                                                        each.text("nodeName"),
+                                                        "endpoint_port_name",
+                                                        port.text("name"),
+                                                        "endpoint_port_protocol",
+                                                        port.text("protocol"),
+                                                        "endpoint_address_target_kind",
+                                                        each.text("targetRef", "kind"),
+                                                        "endpoint_address_target_name",
+                                                        each.text("targetRef", "name")))))))
                 .toList();
         return targets.isEmpty() ? Found.NONE : found("endpoints", endpoints, Map.of(), targets.stream());
     }

@@ -100,11 +100,13 @@ class ConsensusNodeTest extends OnLoopback {
         mesh.find(host -> host != old && host != left).orElseThrow().crash();
         old.crash();
         int looks = left.looks.get();
-        LoopbackMesh.awaitTrue("a silent leader", () -> left.node
-                .view()
-                .leaderContactNanos()
-                .filter(at -> System.nanoTime() - at > 2_000_000_000L)
-                .isPresent());
+        LoopbackMesh.awaitTrue(
+                "a silent leader",
+                () -> left.node
+                        .view()
+                        .leaderContactNanos()
+                        .filter(at -> System.nanoTime() - at > 2_000_000_000L)
+                        .isPresent());
         LoopbackMesh.awaitTrue("some more looks", () -> left.looks.get() > looks + 8);
         assertThat(successions()).isZero();
     }
@@ -214,8 +216,10 @@ class ConsensusNodeTest extends OnLoopback {
                 "a follower", () -> mesh.find(host -> host.node.view().role() == Role.FOLLOWER));
         gone.crash();
         gone.becomes(MemberState.LEFT);
-        LoopbackMesh.awaitTrue("its replacement", () -> mesh.leader().node.view().voters().stream()
-                .noneMatch(voter -> voter.node().equals(gone.id)));
+        LoopbackMesh.awaitTrue(
+                "its replacement",
+                () -> mesh.leader().node.view().voters().stream()
+                        .noneMatch(voter -> voter.node().equals(gone.id)));
         mesh.awaitVoters(3);
     }
 

@@ -105,10 +105,12 @@ final class LoopbackMesh implements AutoCloseable {
     }
 
     void awaitVoters(int count) {
-        awaitTrue(count + " voters", () -> find(host -> host.running()
-                        && host.node.view().isLeader()
-                        && host.node.view().voters().size() == count)
-                .isPresent());
+        awaitTrue(
+                count + " voters",
+                () -> find(host -> host.running()
+                                && host.node.view().isLeader()
+                                && host.node.view().voters().size() == count)
+                        .isPresent());
     }
 
     void awaitEverywhere(String command) {

@@ -68,8 +68,10 @@ class RecoveryIT extends OnLoopback {
         LoopbackMesh.awaitTrue("a vote for the new peer", () -> wiped.seat.isPresent());
         assertThat(wiped.seat.orElseThrow().peerId()).isNotEqualTo(oldPeer);
         mesh.awaitVoters(3);
-        LoopbackMesh.awaitTrue("the old peer's end", () -> mesh.leader().node.view().voters().stream()
-                .noneMatch(voter -> voter.peerId().equals(oldPeer)));
+        LoopbackMesh.awaitTrue(
+                "the old peer's end",
+                () -> mesh.leader().node.view().voters().stream()
+                        .noneMatch(voter -> voter.peerId().equals(oldPeer)));
         mesh.awaitEverywhere("meanwhile");
         assertThat(wiped.node.tally().value("divisions_closed", ""))
                 .as("it never took the old peer's log for its own")

@@ -284,9 +284,10 @@ final class GrpcServerTest {
                     CompletableFuture.runAsync(() -> stub.status(StatusRequest.getDefaultInstance()));
             await().until(() -> tally.value("calls", "") == 1);
             assertThatThrownBy(() -> stub.status(StatusRequest.getDefaultInstance()))
-                    .isInstanceOfSatisfying(StatusRuntimeException.class, refused -> assertThat(
-                                    refused.getStatus().getCode())
-                            .isEqualTo(Status.Code.RESOURCE_EXHAUSTED));
+                    .isInstanceOfSatisfying(
+                            StatusRuntimeException.class,
+                            refused -> assertThat(refused.getStatus().getCode())
+                                    .isEqualTo(Status.Code.RESOURCE_EXHAUSTED));
             hold.countDown();
             held.get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
             await().untilAsserted(() -> assertThat(

@@ -135,8 +135,9 @@ class LiveSessionTest {
         send(3);
         reply(0, MILLI, OptionalLong.empty());
         reply(2, MILLI, OptionalLong.empty());
-        assertThat(lost()).singleElement().satisfies(sample -> assertThat(sample.lostForward())
-                .isEmpty());
+        assertThat(lost())
+                .singleElement()
+                .satisfies(sample -> assertThat(sample.lostForward()).isEmpty());
     }
 
     @Test

@@ -185,8 +185,9 @@ class PathTraceTest {
         }
         trace.onNoWayOn(OptionalInt.of(3 << 16));
 
-        assertThat(trace.path().hops()).singleElement().matches(hop -> hop.from()
-                .isEmpty());
+        assertThat(trace.path().hops())
+                .singleElement()
+                .matches(hop -> hop.from().isEmpty());
         assertThat(trace.path().suspect().orElseThrow().words()).isEqualTo("on the way out of the source");
     }
 

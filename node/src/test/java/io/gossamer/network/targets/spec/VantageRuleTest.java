@@ -84,8 +84,9 @@ class VantageRuleTest {
                     .forEach(node -> load.merge(node, 1, Integer::sum));
         }
         // 150 expected of each; five standard deviations of a binomial are 56
-        assertThat(load.values()).hasSize(20).allSatisfy(count -> assertThat(count)
-                .isBetween(94, 206));
+        assertThat(load.values())
+                .hasSize(20)
+                .allSatisfy(count -> assertThat(count).isBetween(94, 206));
     }
 
     @Test

@@ -103,8 +103,9 @@ class DockerHelperTest {
     }
 
     private void awaitText(String id, String field, String expected) {
-        await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(state().text("containers", id, field))
-                .isEqualTo(expected));
+        await().atMost(Duration.ofSeconds(30))
+                .untilAsserted(
+                        () -> assertThat(state().text("containers", id, field)).isEqualTo(expected));
     }
 
     private static String event(String id, String action, String attributes) {

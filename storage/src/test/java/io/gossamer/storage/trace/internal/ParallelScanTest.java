@@ -89,8 +89,9 @@ class ParallelScanTest {
     @Test
     void aForkThatHasYieldedGoesOnLater() throws Exception {
         run(Runnable::run, true);
-        assertThat(forks).singleElement().satisfies(fork -> assertThat(fork.read)
-                .hasSize(49));
+        assertThat(forks)
+                .singleElement()
+                .satisfies(fork -> assertThat(fork.read).hasSize(49));
         assertThat(scan.read).containsExactlyInAnyOrderElementsOf(BLOCKS);
     }
 
@@ -98,8 +99,9 @@ class ParallelScanTest {
     void aFullForkIsNotReplaced() throws Exception {
         forkBlocksMax = 3;
         run(Runnable::run, false);
-        assertThat(forks).singleElement().satisfies(fork -> assertThat(fork.read)
-                .containsExactly(1, 2, 3));
+        assertThat(forks)
+                .singleElement()
+                .satisfies(fork -> assertThat(fork.read).containsExactly(1, 2, 3));
         assertThat(scan.read).containsExactlyInAnyOrderElementsOf(BLOCKS);
     }
 
