@@ -245,6 +245,7 @@ public final class Ranking {
                 .build();
     }
 
+    @SuppressWarnings("EnumOrdinal") // Proofs are declared in order of strength.
     private Cause describe(List<Fault> faults, Scene scene) {
         Fault fault = faults.get(0);
         Complaint complaint = scene.complaint;
