@@ -41,13 +41,13 @@
     <grpc.version>1.86.0</grpc.version>
     <fabric8.version>8.0.0</fabric8.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jna.version>5.19.1</jna.version>
     <!-- Newer ones print a paragraph of their own into the log of every run. -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.5</junit.version>
     <logback.version>1.6.10</logback.version>
-    <mcp.version>2.2.1</mcp.version>
+    <mcp.version>2.2.0</mcp.version>
     <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -165,7 +165,7 @@
         <scope>import</scope>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson</groupId>
+        <groupId>tools.jackson</groupId>
         <artifactId>jackson-bom</artifactId>
         <version>${jackson.version}</version>
         <type>pom</type>
@@ -329,7 +329,7 @@
       </dependency>
       <dependency>
         <groupId>io.modelcontextprotocol.sdk</groupId>
-        <artifactId>mcp-json-jackson2</artifactId>
+        <artifactId>mcp-json-jackson3</artifactId>
         <version>${mcp.version}</version>
         <!-- The tools check their own arguments and have no output schemas. -->
         <exclusions>

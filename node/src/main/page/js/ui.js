@@ -5,6 +5,7 @@ import { signal, computed, batch } from "../vendor/signals-core.mjs";
 // index.html loads Preact as classic scripts: its module build of the hooks needs an import map, which the security policy forbids.
 const { h, render } = globalThis.preact;
 const { useState, useEffect, useLayoutEffect, useRef, useMemo, useErrorBoundary } = globalThis.preactHooks;
+/** @type {(strings: TemplateStringsArray, ...values: any[]) => any} */
 const html = htm.bind(h);
 
 export { h, html, render, useState, useEffect, useLayoutEffect, useRef, useMemo, useErrorBoundary, signal, computed, batch };

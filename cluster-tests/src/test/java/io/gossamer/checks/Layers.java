@@ -93,7 +93,7 @@ final class Layers {
             names("cli.mcp"),
             "reactor",
             names("cli.mcp"),
-            "com.fasterxml.jackson.databind",
+            "tools.jackson.databind",
             names("cli.mcp"),
             "com.ibm.icu",
             names("text"),

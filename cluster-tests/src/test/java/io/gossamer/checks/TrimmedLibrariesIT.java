@@ -86,7 +86,7 @@ class TrimmedLibrariesIT {
                             icu.add(entry.getName().replaceAll("^META-INF/versions/\\d+/|[$.].*", ""));
                         }
                         if (code.contains("io/modelcontextprotocol/")
-                                || code.contains("com/fasterxml/jackson/databind/")) {
+                                || code.contains("tools/jackson/databind/")) {
                             mcp.add(entry.getName().replaceFirst("/[^/]*$", ""));
                         }
                     }

@@ -1,9 +1,8 @@
 package io.gossamer.cli.mcp;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.gossamer.core.environment.Version;
 import io.modelcontextprotocol.json.McpJsonMapper;
-import io.modelcontextprotocol.json.jackson2.JacksonMcpJsonMapper;
+import io.modelcontextprotocol.json.jackson3.JacksonMcpJsonMapper;
 import io.modelcontextprotocol.json.schema.JsonSchemaValidator.ValidationResponse;
 import io.modelcontextprotocol.server.McpServer;
 import io.modelcontextprotocol.server.McpServerFeatures.SyncToolSpecification;
@@ -13,6 +12,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.Objects;
+import tools.jackson.databind.json.JsonMapper;
 
 /** Offers the {@link Tools} through the MCP SDK. */
 final class ToolServer {
@@ -28,7 +28,7 @@ final class ToolServer {
 
     /** Returns when the input has ended and its requests are answered. */
     static void serve(ToolRunner runner, InputStream in, PrintStream out) throws IOException, InterruptedException {
-        McpJsonMapper json = new JacksonMcpJsonMapper(new ObjectMapper());
+        McpJsonMapper json = new JacksonMcpJsonMapper(new JsonMapper());
         LineTransport transport = new LineTransport(json, out);
         McpServer.sync(transport)
                 .serverInfo("gossamer", Version.get())

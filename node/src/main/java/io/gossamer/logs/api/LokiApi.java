@@ -56,8 +56,8 @@ record LokiApi(LogQueries queries, QueryRoutes pool, Clock clock) {
                 PREFIX + "status/buildinfo",
                 Permission.READ,
                 call -> ApiJson.reply(200, json -> {
-                    json.writeStringField("application", "Gossamer");
-                    json.writeStringField("version", LOKI_VERSION);
+                    json.writeStringProperty("application", "Gossamer");
+                    json.writeStringProperty("version", LOKI_VERSION);
                 }));
         UNSUPPORTED.forEach(path -> routes.get(
                 PREFIX + path, Permission.READ, call -> error(404, "the endpoint " + path + " is not supported")));
@@ -120,7 +120,7 @@ record LokiApi(LogQueries queries, QueryRoutes pool, Clock clock) {
         return ApiJson.success(
                 json -> {
                     json.writeStartObject();
-                    json.writeStringField("resultType", "streams");
+                    json.writeStringProperty("resultType", "streams");
                     LokiJson.writeStreams(json, "result", found.getLogsList(), request.categorizesLabels());
                     json.writeEndObject();
                 },

@@ -90,10 +90,10 @@ record LokiListings(LogQueries queries) {
     HttpReply stats(LokiRequest request) {
         LogQueries.Totals sizes = queries.totals(BYTES, filter(request, ""), List.of());
         return ApiJson.reply(200, json -> {
-            json.writeNumberField("streams", sizes.bySeries().size());
-            json.writeNumberField("chunks", 0);
-            json.writeNumberField("entries", sizes.records());
-            json.writeNumberField(
+            json.writeNumberProperty("streams", sizes.bySeries().size());
+            json.writeNumberProperty("chunks", 0);
+            json.writeNumberProperty("entries", sizes.records());
+            json.writeNumberProperty(
                     "bytes",
                     sizes.bySeries().values().stream()
                             .mapToLong(Long::longValue)
@@ -171,18 +171,19 @@ record LokiListings(LogQueries queries) {
         int limit = request.count("limit", 1_000, LogLimits.LINES_MAX);
         SearchLogsReply sample = sample(request);
         return ApiJson.reply(200, json -> {
-            json.writeArrayFieldStart("fields");
+            json.writeArrayPropertyStart("fields");
             for (Map.Entry<String, Field> field :
                     fieldsOf(sample).entrySet().stream().limit(limit).toList()) {
                 json.writeStartObject();
-                json.writeStringField("label", field.getKey());
-                json.writeStringField("type", field.getValue().type());
-                json.writeNumberField("cardinality", field.getValue().values().size());
+                json.writeStringProperty("label", field.getKey());
+                json.writeStringProperty("type", field.getValue().type());
+                json.writeNumberProperty(
+                        "cardinality", field.getValue().values().size());
                 ApiJson.writeIfAny(json, "parsers", List.copyOf(field.getValue().parsers()));
                 json.writeEndObject();
             }
             json.writeEndArray();
-            json.writeNumberField("limit", limit);
+            json.writeNumberProperty("limit", limit);
             ApiJson.writeIfAny(json, "warnings", LokiJson.warnings(sample.getCoverage()));
         });
     }
@@ -192,7 +193,7 @@ record LokiListings(LogQueries queries) {
         SearchLogsReply sample = sample(request);
         Field field = fieldsOf(sample).get(request.call().variable("name"));
         return ApiJson.reply(200, json -> {
-            json.writeFieldName("values");
+            json.writeName("values");
             ApiJson.writeStrings(
                     json,
                     field == null

@@ -1,7 +1,5 @@
 package io.gossamer.logs.push;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.Timestamp;
 import io.gossamer.promql.model.Matcher;
 import io.gossamer.promql.syntax.Parser;
@@ -26,6 +24,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Decodes a request to Loki's push endpoint. A stream's labels become resource attributes, and structured metadata becomes attributes. */
 public final class LokiPush {
@@ -66,9 +66,7 @@ public final class LokiPush {
     public static List<LogEntry> read(byte[] body, boolean json) throws IOException {
         LokiPush push = new LokiPush();
         if (json) {
-            try (JsonParser in = Json.parser(new ByteArrayInputStream(body))) {
-                push.jsonRequest(in);
-            }
+            Json.read(new ByteArrayInputStream(body), push::jsonRequest);
         } else {
             push.protoRequest(new ByteSource(body, 0, body.length));
         }

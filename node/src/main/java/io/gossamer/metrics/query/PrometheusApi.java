@@ -204,7 +204,7 @@ public final class PrometheusApi {
             for (List<List<String>> metric : entries.stream()
                     .collect(Collectors.groupingBy(entry -> entry.get(0), TreeMap::new, Collectors.toList()))
                     .values()) {
-                json.writeArrayFieldStart(metric.get(0).get(0));
+                json.writeArrayPropertyStart(metric.get(0).get(0));
                 for (List<String> entry : metric) {
                     ApiJson.writeObject(
                             json, List.of("type", entry.get(1), "unit", entry.get(2), "help", entry.get(3)));
@@ -227,17 +227,17 @@ public final class PrometheusApi {
         List<String> fields = List.of("scrapePool", "node", "scrapeUrl", "health", "lastError", "lastScrape");
         return list(request, listing(request, PromQlListRequest.Kind.KIND_TARGETS), entries -> json -> {
             json.writeStartObject();
-            json.writeArrayFieldStart("activeTargets");
+            json.writeArrayPropertyStart("activeTargets");
             for (List<String> entry : entries) {
                 if (pool.isPresent() && !pool.get().equals(entry.get(0))) {
                     continue;
                 }
                 json.writeStartObject();
                 for (int i = 0; i < fields.size(); i++) {
-                    json.writeStringField(fields.get(i), entry.get(i));
+                    json.writeStringProperty(fields.get(i), entry.get(i));
                 }
-                json.writeNumberField("lastScrapeDuration", Double.parseDouble(entry.get(fields.size())));
-                json.writeFieldName("labels");
+                json.writeNumberProperty("lastScrapeDuration", Double.parseDouble(entry.get(fields.size())));
+                json.writeName("labels");
                 ApiJson.writeObject(json, entry.subList(fields.size() + 1, entry.size()));
                 json.writeEndObject();
             }

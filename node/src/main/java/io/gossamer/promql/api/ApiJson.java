@@ -1,7 +1,5 @@
 package io.gossamer.promql.api;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
 import io.gossamer.core.http.message.HttpReply;
 import io.gossamer.promql.QueryResult;
 import io.gossamer.promql.model.Formats;
@@ -9,14 +7,15 @@ import io.gossamer.promql.model.Histogram;
 import io.gossamer.promql.model.Samples;
 import io.gossamer.promql.syntax.ValueType;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** Writes the replies of Prometheus' API. */
 public final class ApiJson {
@@ -24,15 +23,15 @@ public final class ApiJson {
 
     /** Writes the value of {@code data}. */
     public interface Data {
-        void write(JsonGenerator json) throws IOException;
+        void write(JsonGenerator json);
     }
 
     private ApiJson() {}
 
     public static HttpReply success(Data data, List<String> warnings, List<String> infos) {
         return reply(200, json -> {
-            json.writeStringField("status", "success");
-            json.writeFieldName("data");
+            json.writeStringProperty("status", "success");
+            json.writeName("data");
             data.write(json);
             writeIfAny(json, "warnings", warnings);
             writeIfAny(json, "infos", infos);
@@ -41,48 +40,46 @@ public final class ApiJson {
 
     public static HttpReply error(int status, String type, String message) {
         return reply(status, json -> {
-            json.writeStringField("status", "error");
-            json.writeStringField("errorType", type);
-            json.writeStringField("error", message);
+            json.writeStringProperty("status", "error");
+            json.writeStringProperty("errorType", type);
+            json.writeStringProperty("error", message);
         });
     }
 
     public static HttpReply reply(int status, Data fields) {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
-        try (JsonGenerator json = JSON.createGenerator(body)) {
+        try (JsonGenerator json = JSON.createGenerator(ObjectWriteContext.empty(), body)) {
             json.writeStartObject();
             fields.write(json);
             json.writeEndObject();
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
         }
         return new HttpReply(status, "application/json", body.toByteArray(), Map.of());
     }
 
-    public static void writeIfAny(JsonGenerator json, String field, List<String> texts) throws IOException {
+    public static void writeIfAny(JsonGenerator json, String field, List<String> texts) {
         if (!texts.isEmpty()) {
-            json.writeFieldName(field);
+            json.writeName(field);
             writeStrings(json, texts);
         }
     }
 
-    public static void writeStrings(JsonGenerator json, List<String> texts) throws IOException {
+    public static void writeStrings(JsonGenerator json, List<String> texts) {
         json.writeArray(texts.toArray(String[]::new), 0, texts.size());
     }
 
     /** From alternating names and values. */
-    public static void writeObject(JsonGenerator json, List<String> pairs) throws IOException {
+    public static void writeObject(JsonGenerator json, List<String> pairs) {
         json.writeStartObject();
         for (int i = 0; i < pairs.size(); i += 2) {
-            json.writeStringField(pairs.get(i), pairs.get(i + 1));
+            json.writeStringProperty(pairs.get(i), pairs.get(i + 1));
         }
         json.writeEndObject();
     }
 
-    public static void writeResult(JsonGenerator json, QueryResult result, int limit, long time) throws IOException {
+    public static void writeResult(JsonGenerator json, QueryResult result, int limit, long time) {
         json.writeStartObject();
-        json.writeStringField("resultType", result.type().name().toLowerCase(Locale.ROOT));
-        json.writeFieldName("result");
+        json.writeStringProperty("resultType", result.type().name().toLowerCase(Locale.ROOT));
+        json.writeName("result");
         if (result.type() == ValueType.STRING) {
             startPoint(json, time);
             json.writeString(result.string());
@@ -100,26 +97,25 @@ public final class ApiJson {
         json.writeEndObject();
     }
 
-    private static void writeSeries(JsonGenerator json, QueryResult.Series series, boolean matrix) throws IOException {
+    private static void writeSeries(JsonGenerator json, QueryResult.Series series, boolean matrix) {
         Samples samples = series.samples();
         json.writeStartObject();
-        json.writeFieldName("metric");
+        json.writeName("metric");
         writeObject(json, List.of(series.labels().toArray()));
         if (matrix) {
             writePoints(json, "values", samples, index -> samples.histogram(index) == null);
             writePoints(json, "histograms", samples, index -> samples.histogram(index) != null);
         } else {
-            json.writeFieldName(samples.histogram(0) == null ? "value" : "histogram");
+            json.writeName(samples.histogram(0) == null ? "value" : "histogram");
             writePoint(json, samples, 0);
         }
         json.writeEndObject();
     }
 
-    private static void writePoints(JsonGenerator json, String field, Samples samples, IntPredicate wanted)
-            throws IOException {
+    private static void writePoints(JsonGenerator json, String field, Samples samples, IntPredicate wanted) {
         int[] indexes = IntStream.range(0, samples.size()).filter(wanted).toArray();
         if (indexes.length > 0) {
-            json.writeArrayFieldStart(field);
+            json.writeArrayPropertyStart(field);
             for (int index : indexes) {
                 writePoint(json, samples, index);
             }
@@ -127,7 +123,7 @@ public final class ApiJson {
         }
     }
 
-    private static void startPoint(JsonGenerator json, long millis) throws IOException {
+    private static void startPoint(JsonGenerator json, long millis) {
         json.writeStartArray();
         if (millis % 1000 == 0) {
             json.writeNumber(millis / 1000);
@@ -136,7 +132,7 @@ public final class ApiJson {
         }
     }
 
-    private static void writePoint(JsonGenerator json, Samples samples, int index) throws IOException {
+    private static void writePoint(JsonGenerator json, Samples samples, int index) {
         startPoint(json, samples.time(index));
         Histogram histogram = samples.histogram(index);
         if (histogram == null) {
@@ -152,11 +148,11 @@ public final class ApiJson {
     }
 
     /** A bucket's first number says which boundaries belong to it: 0 the upper, 1 the lower, 2 neither and 3 both. */
-    private static void writeHistogram(JsonGenerator json, Histogram histogram) throws IOException {
+    private static void writeHistogram(JsonGenerator json, Histogram histogram) {
         json.writeStartObject();
-        json.writeStringField("count", number(histogram.count()));
-        json.writeStringField("sum", number(histogram.sum()));
-        json.writeArrayFieldStart("buckets");
+        json.writeStringProperty("count", number(histogram.count()));
+        json.writeStringProperty("sum", number(histogram.sum()));
+        json.writeArrayPropertyStart("buckets");
         for (Histogram.Bucket bucket : histogram.buckets()) {
             json.writeStartArray();
             json.writeNumber(

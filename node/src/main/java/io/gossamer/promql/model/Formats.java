@@ -1,9 +1,9 @@
 package io.gossamer.promql.model;
 
-import com.fasterxml.jackson.core.io.NumberOutput;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.OptionalDouble;
+import tools.jackson.core.io.NumberOutput;
 
 /** Numbers and strings as Prometheus writes and reads them. */
 public final class Formats {

@@ -1,22 +1,22 @@
 package io.gossamer.telemetry.clean;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonFactoryBuilder;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.gossamer.text.Escape;
-import java.io.IOException;
 import java.util.function.BinaryOperator;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.io.JsonStringEncoder;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** Replaces the values of fields within a log line, and leaves the rest as it was written. */
 final class LineFields {
     /** As lenient as the reader of log files. */
-    private static final JsonFactory JSON = new JsonFactoryBuilder()
+    private static final JsonFactory JSON = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
             .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
             .enable(JsonReadFeature.ALLOW_TRAILING_COMMA)
@@ -60,10 +60,11 @@ final class LineFields {
     }
 
     private String rewrite() {
-        try (JsonParser in = JSON.createParser(line.substring(start).toCharArray())) {
+        try (JsonParser in = JSON.createParser(
+                ObjectReadContext.empty(), line.substring(start).toCharArray())) {
             in.nextToken();
             readValue(in, "");
-        } catch (IOException malformed) {
+        } catch (JacksonException malformed) {
             if (copied == start) {
                 return replacer.apply("", line);
             }
@@ -71,11 +72,11 @@ final class LineFields {
         return replacer.apply("", line.substring(0, start)) + result + replacer.apply("", line.substring(copied));
     }
 
-    private void readValue(JsonParser in, String name) throws IOException {
+    private void readValue(JsonParser in, String name) {
         if (in.currentToken().isStructStart()) {
             for (int index = 0; !in.nextToken().isStructEnd(); index++) {
                 String key = Integer.toString(index);
-                if (in.currentToken() == JsonToken.FIELD_NAME) {
+                if (in.currentToken() == JsonToken.PROPERTY_NAME) {
                     key = in.currentName();
                     in.nextToken();
                 }
@@ -86,9 +87,9 @@ final class LineFields {
         }
     }
 
-    private void replaceScalar(JsonParser in, String name) throws IOException {
+    private void replaceScalar(JsonParser in, String name) {
         int from = start + (int) in.currentTokenLocation().getCharOffset();
-        String value = in.getText();
+        String value = in.getString();
         int to = in.currentToken() == JsonToken.VALUE_STRING
                 ? start + (int) in.currentLocation().getCharOffset()
                 : from + value.length();
@@ -96,10 +97,9 @@ final class LineFields {
         if (replacement.equals(value)) {
             result.append(line, copied, to);
         } else {
-            result.append(line, copied, from)
-                    .append('"')
-                    .append(JsonStringEncoder.getInstance().quoteAsString(replacement))
-                    .append('"');
+            result.append(line, copied, from).append('"');
+            JsonStringEncoder.getInstance().quoteAsString(replacement, result);
+            result.append('"');
         }
         copied = to;
     }

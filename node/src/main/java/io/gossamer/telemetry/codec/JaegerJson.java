@@ -1,7 +1,5 @@
 package io.gossamer.telemetry.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.Ids;
@@ -19,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /** Reads one trace as Jaeger's UI downloads it. Spans name their process by a key, and the processes may come after them. */
 final class JaegerJson {
@@ -190,7 +190,7 @@ final class JaegerJson {
                 }
                 fields.put(name, elements.toString());
             } else if (in.currentToken().isScalarValue()) {
-                fields.put(name, in.getText());
+                fields.put(name, in.getString());
             }
             in.skipChildren();
         }

@@ -2,12 +2,6 @@ package io.gossamer.telemetry.codec;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParseException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.BufferedInputStream;
@@ -19,13 +13,22 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.json.JsonReadFeature;
 
 /** What the JSON codecs share: the parser's limits and lenient scalars. */
 public final class Json {
     static final JsonFactory FACTORY = JsonFactory.builder()
             // Python writes NaN and Infinity without quotes.
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(3 * DecodeBudget.DEPTH_MAX)
                     .maxStringLength(64 << 20)
@@ -37,35 +40,62 @@ public final class Json {
 
     private Json() {}
 
+    /** Takes what it needs from a parser. */
+    public interface Reader {
+        void read(JsonParser in) throws IOException;
+    }
+
+    /** Runs a reader on a text. Malformed JSON is an IOException that says in one line what is wrong, and where. */
+    public static void read(InputStream text, Reader reader) throws IOException {
+        try (JsonParser in = parser(text)) {
+            reader.read(in);
+        } catch (JacksonIOException unreadable) {
+            throw unreadable.getCause();
+        } catch (JacksonException malformed) {
+            TokenStreamLocation at = malformed.getLocation();
+            String position = at == null || at.getLineNr() < 1
+                    ? ""
+                    : "line " + at.getLineNr() + ", column " + at.getColumnNr() + ": ";
+            throw new IOException(
+                    position
+                            + malformed
+                                    .getOriginalMessage()
+                                    .replaceFirst(" \\((start marker|for \\w+ starting) at .*", ""),
+                    malformed);
+        }
+    }
+
     /** Returns a parser that honours a byte order mark and replaces invalid UTF-8. */
-    public static JsonParser parser(InputStream in) throws IOException {
+    private static JsonParser parser(InputStream in) throws IOException {
         InputStream input = in.markSupported() ? in : new BufferedInputStream(in);
         input.mark(3);
         String head = HexFormat.of().formatHex(input.readNBytes(3));
         if (!head.equals("efbbbf")) {
             input.reset();
         }
-        return FACTORY.createParser(new InputStreamReader(
-                input, head.startsWith("fffe") || head.startsWith("feff") ? StandardCharsets.UTF_16 : UTF_8));
+        return FACTORY.createParser(
+                ObjectReadContext.empty(),
+                new InputStreamReader(
+                        input, head.startsWith("fffe") || head.startsWith("feff") ? StandardCharsets.UTF_16 : UTF_8));
     }
 
-    public static void expect(JsonParser in, JsonToken token) throws IOException {
+    public static void expect(JsonParser in, JsonToken token) {
         if (in.currentToken() != token) {
             throw error(in, token == JsonToken.START_ARRAY ? "expected an array" : "expected an object");
         }
     }
 
     /** Moves to the value of an object's next non-null field and returns its name, or null at the object's end. */
-    public static @Nullable String nextField(JsonParser in) throws IOException {
-        String name = in.nextFieldName();
+    public static @Nullable String nextField(JsonParser in) {
+        String name = in.nextName();
         while (name != null && in.nextToken() == JsonToken.VALUE_NULL) {
-            name = in.nextFieldName();
+            name = in.nextName();
         }
         return name;
     }
 
     /** Moves to an array's next non-null element; false at the array's end. */
-    public static boolean nextElement(JsonParser in) throws IOException {
+    public static boolean nextElement(JsonParser in) {
         JsonToken token = in.nextToken();
         while (token == JsonToken.VALUE_NULL) {
             token = in.nextToken();
@@ -73,14 +103,14 @@ public final class Json {
         return token != JsonToken.END_ARRAY;
     }
 
-    public static String text(JsonParser in) throws IOException {
+    public static String text(JsonParser in) {
         if (!in.currentToken().isScalarValue()) {
             throw error(in, "expected a string or number");
         }
-        return in.getText();
+        return in.getString();
     }
 
-    static boolean bool(JsonParser in) throws IOException {
+    static boolean bool(JsonParser in) {
         return switch (text(in)) {
             case "true" -> true;
             case "false" -> false;
@@ -89,7 +119,7 @@ public final class Json {
     }
 
     /** Reads a signed or unsigned 64-bit integer from a number or string, also in exponent form, without passing through a double. */
-    public static long integer(JsonParser in) throws IOException {
+    public static long integer(JsonParser in) {
         String text = text(in);
         try {
             if (text.length() <= 40) {
@@ -107,7 +137,7 @@ public final class Json {
     }
 
     /** Reads an id in hex, with or without leading zeros, or in padded base64. */
-    static ByteString id(JsonParser in) throws IOException {
+    static ByteString id(JsonParser in) {
         String text = text(in);
         try {
             return UnsafeByteOperations.unsafeWrap(
@@ -123,8 +153,8 @@ public final class Json {
         return Base64.getDecoder().decode(text.replace('-', '+').replace('_', '/'));
     }
 
-    public static JsonParseException error(JsonParser in, String problem) {
-        String path = in.getParsingContext().pathAsPointer().toString();
-        return new JsonParseException(in, path.isEmpty() ? problem : problem + " at " + path);
+    public static StreamReadException error(JsonParser in, String problem) {
+        String path = in.streamReadContext().pathAsPointer().toString();
+        return new StreamReadException(in, path.isEmpty() ? problem : problem + " at " + path);
     }
 }

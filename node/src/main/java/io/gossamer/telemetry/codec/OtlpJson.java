@@ -1,8 +1,5 @@
 package io.gossamer.telemetry.codec;
 
-import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
@@ -11,7 +8,6 @@ import com.google.protobuf.Message;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -20,6 +16,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectWriteContext;
 
 /**
  * OTLP's JSON encoding, which differs from protobuf's standard mapping in its hex ids and numeric enums. The reader also accepts what
@@ -39,12 +39,12 @@ public final class OtlpJson {
 
     /** Merges a request body into a builder. */
     public static void read(byte[] body, Message.Builder into) throws IOException {
-        try (JsonParser in = Json.parser(new ByteArrayInputStream(body))) {
+        Json.read(new ByteArrayInputStream(body), in -> {
             DecodeBudget budget = new DecodeBudget();
             while (in.nextToken() != null) {
                 readMessage(in, into, budget, 0);
             }
-        }
+        });
     }
 
     static void readMessage(JsonParser in, Message.Builder into, DecodeBudget budget, int depth) throws IOException {
@@ -121,19 +121,17 @@ public final class OtlpJson {
 
     public static byte[] write(Message message) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JsonGenerator out = Json.FACTORY.createGenerator(bytes)) {
+        try (JsonGenerator out = Json.FACTORY.createGenerator(ObjectWriteContext.empty(), bytes)) {
             writeMessage(out, message);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
         return bytes.toByteArray();
     }
 
-    private static void writeMessage(JsonGenerator out, Message message) throws IOException {
+    private static void writeMessage(JsonGenerator out, Message message) {
         out.writeStartObject();
         for (Map.Entry<FieldDescriptor, Object> entry : message.getAllFields().entrySet()) {
             FieldDescriptor field = entry.getKey();
-            out.writeFieldName(field.getJsonName());
+            out.writeName(field.getJsonName());
             if (field.isRepeated()) {
                 out.writeStartArray();
                 for (Object element : (List<?>) entry.getValue()) {
@@ -147,7 +145,7 @@ public final class OtlpJson {
         out.writeEndObject();
     }
 
-    private static void writeValue(JsonGenerator out, FieldDescriptor field, Object value) throws IOException {
+    private static void writeValue(JsonGenerator out, FieldDescriptor field, Object value) {
         switch (field.getType()) {
             case MESSAGE, GROUP -> writeMessage(out, (Message) value);
             case STRING, INT64, SINT64, SFIXED64 -> out.writeString(value.toString());

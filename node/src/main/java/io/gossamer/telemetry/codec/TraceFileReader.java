@@ -1,8 +1,5 @@
 package io.gossamer.telemetry.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.Message;
 import io.gossamer.core.rpc.Compression;
 import io.gossamer.storage.trace.LogEntry;
@@ -18,6 +15,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 
 /**
  * Streams a file of OTLP, Zipkin v2 or Jaeger JSON, optionally compressed with gzip or zstd. Documents may follow one another, as in JSON Lines, and may be
@@ -41,22 +40,17 @@ public final class TraceFileReader {
         int magic = input.read() << 8 | input.read();
         String encoding = magic == 0x1f8b ? "gzip" : magic == 0x28b5 ? "zstd" : "";
         input.reset();
-        try (JsonParser in = Json.parser(Compression.open(encoding, input, Integer.MAX_VALUE))) {
+        Json.read(Compression.open(encoding, input, Integer.MAX_VALUE), in -> {
             for (JsonToken token = in.nextToken(); token != null; token = in.nextToken()) {
                 if (token != JsonToken.START_ARRAY && token != JsonToken.END_ARRAY) {
                     readObject(in, sink);
                 }
             }
-        }
+        });
     }
 
-    /** Describes a decoding failure in one line, with its position if it has one. */
+    /** Describes a decoding failure in one line. */
     public static String describe(IOException failure) {
-        if (failure instanceof JsonProcessingException json && json.getLocation() != null) {
-            return "line " + json.getLocation().getLineNr() + ", column "
-                    + json.getLocation().getColumnNr() + ": "
-                    + json.getOriginalMessage().replaceFirst(" \\((start marker|for \\w+ starting) at .*", "");
-        }
         return Objects.requireNonNullElse(failure.getMessage(), "unexpected end of input");
     }
 

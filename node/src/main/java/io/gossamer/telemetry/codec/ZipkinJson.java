@@ -1,7 +1,5 @@
 package io.gossamer.telemetry.codec;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.gossamer.storage.trace.ByteSource;
 import io.gossamer.storage.trace.EncodedAttribute;
 import io.gossamer.storage.trace.Origin;
@@ -14,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
 import zipkin2.Endpoint;
 
 /** Reads Zipkin v2 JSON. Unlike Zipkin's own decoder, it leaves invalid ids to cleaning, so that one bad span does not fail its batch. */
@@ -28,7 +28,7 @@ public final class ZipkinJson {
 
     public static List<SpanRecord> read(byte[] body) throws IOException {
         List<SpanRecord> spans = new ArrayList<>();
-        try (JsonParser in = Json.parser(new ByteArrayInputStream(body))) {
+        Json.read(new ByteArrayInputStream(body), in -> {
             ZipkinJson reader = new ZipkinJson(in);
             while (in.nextToken() != null) {
                 Json.expect(in, JsonToken.START_ARRAY);
@@ -42,7 +42,7 @@ public final class ZipkinJson {
                     spans.add(span.build());
                 }
             }
-        }
+        });
         return spans;
     }
 

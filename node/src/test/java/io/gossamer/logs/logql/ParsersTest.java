@@ -2,9 +2,6 @@ package io.gossamer.logs.logql;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import io.gossamer.logs.push.LokiPush;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;
@@ -27,6 +24,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.json.JsonFactory;
 
 /** The parsers read bytes and skip what a query does not want. They must agree with Jackson and with the JDK's regular expressions. */
 @NullMarked
@@ -126,12 +128,12 @@ class ParsersTest {
         for (int round = 0; round < ROUNDS; round++) {
             String text = json();
             Map<String, String> expected = new TreeMap<>();
-            try (JsonParser in = JACKSON.createParser(text.stripLeading())) {
+            try (JsonParser in = JACKSON.createParser(ObjectReadContext.empty(), text.stripLeading())) {
                 if (in.nextToken() != JsonToken.START_OBJECT) {
                     throw new IOException("not an object");
                 }
                 readFields(in, "", expected);
-            } catch (IOException invalid) {
+            } catch (IOException | JacksonException invalid) {
                 expected.put(LogLine.ERROR, JsonStage.ERROR);
                 malformed++;
             }
@@ -141,11 +143,11 @@ class ParsersTest {
     }
 
     private static void readFields(JsonParser in, String prefix, Map<String, String> labels) throws IOException {
-        for (String key = in.nextFieldName(); key != null; key = in.nextFieldName()) {
+        for (String key = in.nextName(); key != null; key = in.nextName()) {
             switch (in.nextToken()) {
                 case START_OBJECT -> readFields(in, joined(prefix, key), labels);
                 case START_ARRAY, VALUE_NULL -> in.skipChildren();
-                default -> put(labels, joined(prefix, key), in.getText());
+                default -> put(labels, joined(prefix, key), in.getString());
             }
         }
     }
@@ -181,7 +183,7 @@ class ParsersTest {
             Map<String, String> expected = new TreeMap<>();
             try {
                 put(expected, "v", valueAt(text.stripLeading(), JsonStage.path(path)));
-            } catch (IOException invalid) {
+            } catch (IOException | JacksonException invalid) {
                 expected.put(LogLine.ERROR, JsonStage.ERROR);
             }
             found += expected.containsKey("v") ? 1 : 0;
@@ -191,7 +193,7 @@ class ParsersTest {
     }
 
     private static String valueAt(String text, List<Object> path) throws IOException {
-        try (JsonParser in = JACKSON.createParser(text.toCharArray())) {
+        try (JsonParser in = JACKSON.createParser(ObjectReadContext.empty(), text.toCharArray())) {
             if (in.nextToken() == null || !in.currentToken().isStructStart()) {
                 throw new IOException("not an object or array");
             }
@@ -201,7 +203,7 @@ class ParsersTest {
                 }
             }
             if (in.currentToken().isScalarValue()) {
-                return in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getText();
+                return in.currentToken() == JsonToken.VALUE_NULL ? "" : in.getString();
             }
             int start = (int) in.currentTokenLocation().getCharOffset();
             return text.substring(
@@ -215,7 +217,7 @@ class ParsersTest {
         }
         for (int index = 0; !in.nextToken().isStructEnd(); index++) {
             Object here = index;
-            if (in.currentToken() == JsonToken.FIELD_NAME) {
+            if (in.currentToken() == JsonToken.PROPERTY_NAME) {
                 here = in.currentName();
                 in.nextToken();
             }
