@@ -46,6 +46,7 @@ alerts:
   causeId: ""
   notes: []
   lapsed: false
+  recovering: false
 - id: "b001"
   rule: "link_loss"
   state: "PENDING"
@@ -93,6 +94,7 @@ alerts:
   causeId: ""
   notes: []
   lapsed: false
+  recovering: false
 - id: "c9"
   rule: "node_unreachable"
   state: "RESOLVED"
@@ -141,6 +143,7 @@ alerts:
   causeId: ""
   notes: []
   lapsed: false
+  recovering: false
 source: "n1"
 ageSeconds: 11
 unreached: []

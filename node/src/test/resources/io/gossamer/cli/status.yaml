@@ -62,3 +62,4 @@ worstIncident: ""
 stopRisk: ""
 copies: ""
 calls: ""
+alertsRecovering: 0

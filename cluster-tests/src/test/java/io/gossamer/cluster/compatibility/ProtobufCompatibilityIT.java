@@ -16,12 +16,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Every released message, field, enum value and RPC keeps its name, number and type, so binary and JSON clients keep working. */
+/** Every released message, field, enum value and RPC keeps its name, number, type and place, so binary, JSON and CSV clients keep working. */
 @Tag("extended")
 class ProtobufCompatibilityIT {
     /** Between members or in their files, where the previous release does without them. */
     private static final Pattern REMOVED =
-            Pattern.compile("(?s).*(PeerTransport|PeerTlsStage|LocalSecurityState  name: \"mesh_id\").*");
+            Pattern.compile("(?s).*(PeerTransport|PeerTlsStage|(CallCounts|LocalSecurityState) column|LocalSecurityState  name: \"mesh_id\").*");
 
     private static Set<String> current;
 
@@ -78,6 +78,8 @@ class ProtobufCompatibilityIT {
             String oneof = field.hasOneofIndex()
                     ? message.getOneofDecl(field.getOneofIndex()).getName()
                     : "";
+            // CSV has a column for each field, in the order of their declaration.
+            definitions.add(scope + " column " + message.getFieldList().indexOf(field) + " " + field.getName());
             definitions.add(scope + " " + oneof + " "
                     + field.toBuilder().clearOneofIndex().clearOptions());
         }
