@@ -114,6 +114,7 @@ class OnCallIT extends ClusterTest {
             browser.visit(site + link);
             signIn(operator);
             acknowledgeAndSilence();
+            beginAndEndMaintenance();
             // The event stream can be cut around a sign-out; the browser opens it again.
             assertThat(browser.consoleErrors())
                     .allMatch(error -> error.contains("status of 401")
@@ -345,6 +346,20 @@ class OnCallIT extends ClusterTest {
         browser.go("#/receivers");
         browser.awaitText("[data-receiver=chat]", "Send test");
         assertThat(browser.has("#add-receiver")).as("offered to an operator").isFalse();
+    }
+
+    private void beginAndEndMaintenance() throws IOException {
+        browser.go("#/alerts");
+        browser.await("#maintenance");
+        browser.click("#maintenance");
+        browser.fill("dialog [name=comment]", MARKUP);
+        submit();
+        browser.awaitText(".maintenance", MARKUP);
+        check("a maintenance");
+        browser.awaitText("#maintenance", "End maintenance");
+        browser.click("#maintenance");
+        submit();
+        Await.until("the end of the maintenance", 60, () -> !browser.has(".maintenance"));
     }
 
     private static String find(String pattern, String text) {

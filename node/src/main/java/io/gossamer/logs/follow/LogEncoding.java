@@ -1,7 +1,9 @@
 package io.gossamer.logs.follow;
 
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /** The encoding of a log file. Lines are found in its bytes, so that positions stay exact. */
@@ -31,24 +33,21 @@ final class LogEncoding {
         this.width = width;
     }
 
-    /** The configured encoding, or else what the head of the file shows. UTF-16 leaves the byte order to the file. */
-    static LogEncoding of(Optional<Charset> configured, byte[] head, LogEncoding before) {
-        return configured
-                .filter(charset -> !charset.equals(StandardCharsets.UTF_16))
-                .map(charset -> new LogEncoding(charset, charset.name().startsWith("UTF-16") ? 2 : 1))
-                .orElseGet(() -> detect(head, before));
-    }
-
-    /** By the byte order mark, or else by two characters of ASCII. A hole at the start of a file says nothing new. */
-    private static LogEncoding detect(byte[] head, LogEncoding before) {
-        for (LogEncoding wide : new LogEncoding[] {UTF_16LE, UTF_16BE}) {
-            int first = wide.unit(head, 0);
-            int second = wide.unit(head, 2);
-            if (first == BYTE_ORDER_MARK || (first > 0 && first < 0x80 && second > 0 && second < 0x80)) {
+    /** The configured encoding, or else that of the byte order mark, or UTF-8. A file that was truncated keeps the one that it had before. */
+    static LogEncoding of(Optional<Charset> configured, byte[] head, LogEncoding before) throws IOException {
+        Optional<Charset> exact = configured.filter(charset -> !charset.equals(StandardCharsets.UTF_16));
+        if (exact.isPresent()) {
+            return new LogEncoding(exact.get(), exact.get().name().startsWith("UTF-16") ? 2 : 1);
+        }
+        for (LogEncoding wide : List.of(UTF_16LE, UTF_16BE)) {
+            if (wide.unit(head, 0) == BYTE_ORDER_MARK) {
                 return wide;
             }
         }
-        return head[0] == 0 && head[1] == 0 ? before : UTF_8;
+        if (before.width == 1 && (head[0] == 0) != (head[1] == 0) && (head[2] == 0) != (head[3] == 0)) {
+            throw new IOException("it has zero bytes, as UTF-16 without a byte order mark does; set its encoding to UTF-16LE or UTF-16BE");
+        }
+        return head[0] == 0 || head[1] == 0 ? before : UTF_8;
     }
 
     private int unit(byte[] bytes, int at) {

@@ -137,10 +137,22 @@ class LogFollowerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false"})
-    void anEncodingIsKeptAcrossARestartInTheMiddleOfACharacter(String charset, boolean marked) throws Exception {
+    @CsvSource({"UTF-16LE", "UTF-16BE"})
+    void utf16WithoutAByteOrderMarkIsNamedAndLeftUnread(String charset) throws Exception {
+        Path file = Files.createFile(directory.resolve("app.log"));
+        try (LogFollower follower = follower("app.log")) {
+            run(follower, 1);
+            Files.writeString(file, "first\nsecond\n", Charset.forName(charset));
+            assertThat(run(follower, 4)).isEmpty();
+            assertThat(follower.problems()).singleElement().asString().contains("UTF-16 without a byte order mark");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void anEncodingIsKeptAcrossARestartInTheMiddleOfACharacter(String charset) throws Exception {
         // In UTF-16, one byte of 上 is that of a line feed.
-        byte[] bytes = ((marked ? "\uFEFF" : "") + "{\"msg\":\"é 上\"}\r\nsecond\r\nthird 上\r\n")
+        byte[] bytes = "\uFEFF{\"msg\":\"é 上\"}\r\nsecond\r\nthird 上\r\n"
                 .getBytes(Charset.forName(charset));
         Path file = Files.createFile(directory.resolve("app.log"));
         try (LogFollower follower = follower("app.log")) {
