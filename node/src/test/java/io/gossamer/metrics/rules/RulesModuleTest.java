@@ -134,11 +134,12 @@ class RulesModuleTest {
         assertThat(api.get("alerts").body()).contains("\"summary\":\"2 panics of shop\"");
         assertThat(api.values("count(ALERTS{alertstate='firing', service='shop'})"))
                 .containsValue(3.0);
-        assertThat(QueryRulesGrpc.newBlockingStub(node.channel())
+        // The first samples of a series are extrapolated far, so two of its queries may disagree by one sample.
+        await().untilAsserted(() -> assertThat(QueryRulesGrpc.newBlockingStub(node.channel())
                         .serviceObjectives(ServiceObjectivesRequest.getDefaultInstance())
                         .getObjectives(0)
                         .getBudgetLeftRatio())
-                .isBetween(-39.01, -38.99);
+                .isBetween(-39.01, -38.99));
         Path report = directory.resolve("report.html");
         // A report ends with the last whole window.
         await().untilAsserted(() -> {
