@@ -85,8 +85,7 @@ class TrimmedLibrariesIT {
                         if (code.contains("com/ibm/icu/")) {
                             icu.add(entry.getName().replaceAll("^META-INF/versions/\\d+/|[$.].*", ""));
                         }
-                        if (code.contains("io/modelcontextprotocol/")
-                                || code.contains("tools/jackson/databind/")) {
+                        if (code.contains("io/modelcontextprotocol/") || code.contains("tools/jackson/databind/")) {
                             mcp.add(entry.getName().replaceFirst("/[^/]*$", ""));
                         }
                     }

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("extended")
 class ProtobufCompatibilityIT {
     /** Between members or in their files, where the previous release does without them. */
-    private static final Pattern REMOVED =
-            Pattern.compile("(?s).*(PeerTransport|PeerTlsStage|(CallCounts|LocalSecurityState) column|LocalSecurityState  name: \"mesh_id\").*");
+    private static final Pattern REMOVED = Pattern.compile(
+            "(?s).*(PeerTransport|PeerTlsStage|(CallCounts|LocalSecurityState) column|LocalSecurityState  name: \"mesh_id\").*");
 
     private static Set<String> current;
 

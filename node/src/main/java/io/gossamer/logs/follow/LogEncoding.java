@@ -45,7 +45,8 @@ final class LogEncoding {
             }
         }
         if (before.width == 1 && (head[0] == 0) != (head[1] == 0) && (head[2] == 0) != (head[3] == 0)) {
-            throw new IOException("it has zero bytes, as UTF-16 without a byte order mark does; set its encoding to UTF-16LE or UTF-16BE");
+            throw new IOException(
+                    "it has zero bytes, as UTF-16 without a byte order mark does; set its encoding to UTF-16LE or UTF-16BE");
         }
         return head[0] == 0 || head[1] == 0 ? before : UTF_8;
     }

@@ -152,8 +152,7 @@ class LogFollowerTest {
     @CsvSource({"UTF-8", "UTF-16LE", "UTF-16BE"})
     void anEncodingIsKeptAcrossARestartInTheMiddleOfACharacter(String charset) throws Exception {
         // In UTF-16, one byte of 上 is that of a line feed.
-        byte[] bytes = "\uFEFF{\"msg\":\"é 上\"}\r\nsecond\r\nthird 上\r\n"
-                .getBytes(Charset.forName(charset));
+        byte[] bytes = "\uFEFF{\"msg\":\"é 上\"}\r\nsecond\r\nthird 上\r\n".getBytes(Charset.forName(charset));
         Path file = Files.createFile(directory.resolve("app.log"));
         try (LogFollower follower = follower("app.log")) {
             run(follower, 1);
