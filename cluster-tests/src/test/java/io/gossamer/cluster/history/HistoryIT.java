@@ -91,6 +91,7 @@ class HistoryIT {
     static void start() throws Exception {
         mail = new GreenMail(new ServerSetup(FreePorts.block(), "127.0.0.1", "smtp"));
         mail.getSmtp().getServerSetup().setServerStartupTimeout(60_000);
+        mail.getSmtp().getServerSetup().setStartTlsEnabled(false);
         mail.start();
         mesh = new MeshProcesses(ClusterTest.launcher(), Files.createDirectory(dir.resolve("mesh")));
         n1 = mesh.add("n1", List.of(), settings("eu", "web"));

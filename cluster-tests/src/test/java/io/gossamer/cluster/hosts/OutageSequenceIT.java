@@ -55,15 +55,15 @@ class OutageSequenceIT {
                         + " --name web --bind 127.0.0.1 --data-dir /mnt/web");
     }
 
-    /** A pair is judged once it has worked for a minute. */
-    private static void awaitUsualCalls(IsolatedHost host, int pairs) {
+    /** A pair is judged once it has worked for a minute, and a single call that hangs after two. Each makes ten calls a second. */
+    private static void awaitUsualCalls(IsolatedHost host, int pairs, int seconds) {
         Await.until("a leader", 120, () -> host.read("/mnt/output-0").contains("is the leader in term"));
         Await.until(
-                "700 calls",
+                "the usual calls",
                 240,
                 () -> IsolatedHost.items(host.get("calls"), "pairs").stream()
                                 .filter(pair ->
-                                        pair.has("calls") && pair.get("calls").getAsLong() >= 700)
+                                        pair.has("calls") && pair.get("calls").getAsLong() >= 10 * seconds)
                                 .count()
                         >= pairs);
     }
@@ -104,7 +104,7 @@ class OutageSequenceIT {
             String redis = host.start(6379, "redis-server --bind 127.0.0.1 --save '' --dir /mnt");
             watch(host);
             host.start(7000, "redis-cli -r 9000 -i 0.1 set order 1");
-            awaitUsualCalls(host, 1);
+            awaitUsualCalls(host, 1, 70);
 
             host.run("redis-cli config set maxmemory 1");
             assertThat(summary(awaitPage(host, 1))).contains("OOM");
@@ -136,7 +136,7 @@ class OutageSequenceIT {
             String application = host.start(2000, "python3 /mnt/app.py");
             watch(host);
             host.start(2001, "curl -s -m 4 --rate 10/s 'http://127.0.0.1/?[1-9000]'");
-            awaitUsualCalls(host, 1);
+            awaitUsualCalls(host, 1, 70);
 
             host.run("kill " + application);
             awaitPage(host, 1);
@@ -149,7 +149,8 @@ class OutageSequenceIT {
             pause(host, Duration.ofSeconds(60));
             assertThat(pages(host)).hasSize(2);
             host.run("echo 1 >/mnt/share");
-            assertThat(summary(awaitPage(host, 3))).containsPattern("([89]\\d|100)(\\.\\d)?% of");
+            // The page does not wait until its window holds only the worse time.
+            assertThat(summary(awaitPage(host, 3))).containsPattern("([6-9]\\d|100)(\\.\\d)?% of");
             System.out.println(host.summaries("firing"));
         }
     }
@@ -165,7 +166,7 @@ class OutageSequenceIT {
             host.start(
                     7001,
                     "sh -c 'for i in $(seq 900); do pgbench -h 127.0.0.1 -U app -n -c 4 -R 10 -T 900 -f /mnt/query.sql postgres; sleep 0.5; done'");
-            awaitUsualCalls(host, 2);
+            awaitUsualCalls(host, 2, 120);
 
             host.run("kill -STOP " + redis);
             pause(host, Duration.ofSeconds(15));

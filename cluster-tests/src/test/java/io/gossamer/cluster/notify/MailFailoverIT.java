@@ -28,6 +28,7 @@ class MailFailoverIT extends ClusterTest {
     static GreenMail startMail() {
         ServerSetup setup = new ServerSetup(FreePorts.block(), "127.0.0.1", "smtp");
         setup.setServerStartupTimeout(60_000);
+        setup.setStartTlsEnabled(false);
         GreenMail server = new GreenMail(setup);
         server.start();
         return server;

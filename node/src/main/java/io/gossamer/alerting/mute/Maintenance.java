@@ -7,8 +7,10 @@ import io.gossamer.proto.SilenceRecord;
 import io.gossamer.proto.TrackedCause;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /** A silence of one host and the outages that it explains, or of the whole mesh. */
+@NullMarked
 public final class Maintenance {
     /** Its only matcher, by which it is listed. No alert has this label, so release 0.7 mutes nothing by it. */
     public static final String LABEL = "(maintenance)";
