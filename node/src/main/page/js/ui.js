@@ -1,10 +1,9 @@
 // The one place that names the vendored view libraries, so that a change of version is a change here.
 import htm from "../vendor/htm.module.js";
+import { h, render } from "../vendor/preact.mjs";
+import { useState, useEffect, useLayoutEffect, useRef, useMemo, useErrorBoundary } from "../vendor/preact-hooks.mjs";
 import { signal, computed, batch } from "../vendor/signals-core.mjs";
 
-// index.html loads Preact as classic scripts: its module build of the hooks needs an import map, which the security policy forbids.
-const { h, render } = globalThis.preact;
-const { useState, useEffect, useLayoutEffect, useRef, useMemo, useErrorBoundary } = globalThis.preactHooks;
 /** @type {(strings: TemplateStringsArray, ...values: any[]) => any} */
 const html = htm.bind(h);
 

@@ -38,6 +38,10 @@ final class PagePack {
     /** A file as browsers get it. Our own scripts lose the comments that fill one line, and keep their line numbers. */
     static byte[] shipped(Path file) throws IOException {
         String name = file.toString().replace('\\', '/');
+        if (name.endsWith("/vendor/preact-hooks.mjs")) {
+            // Its bare import would need an import map, which the security policy forbids.
+            return Files.readString(file).replace("from\"preact\"", "from\"./preact.mjs\"").getBytes(StandardCharsets.UTF_8);
+        }
         return name.endsWith(".js") && !name.contains("/vendor/")
                 ? COMMENT_LINE.matcher(Files.readString(file)).replaceAll("").getBytes(StandardCharsets.UTF_8)
                 : Files.readAllBytes(file);

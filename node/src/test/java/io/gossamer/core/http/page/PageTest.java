@@ -106,8 +106,7 @@ final class PageTest {
     @Test
     void theDocumentNamesEveryModuleOfTheFirstView() throws Exception {
         String document = Files.readString(SOURCES.resolve("index.html"));
-        Set<Path> eager = new HashSet<>(
-                List.of(SOURCES.resolve("vendor/preact.umd.js"), SOURCES.resolve("vendor/preact-hooks.umd.js")));
+        Set<Path> eager = new HashSet<>();
         collectStaticImports(SOURCES.resolve("js/main.js"), eager);
         long bytes = 0;
         for (Path file : eager) {
