@@ -247,9 +247,12 @@ class DistributionIT {
         }
     }
 
-    /** The cache takes no class file of Java 5's age, which picocli's are, and so none that builds on one. */
+    /**
+     * The cache takes no class file of Java 5's age, which picocli's are, and so none that builds on one. Nor does it take those of signed
+     * jars, or those that need a missing optional library.
+     */
     private static boolean isLeftOutOfTheCache(String line) {
-        return line.contains(" picocli.") || line.contains(" io.gossamer.cli.");
+        return line.matches(".* (picocli\\.|io\\.gossamer\\.cli\\.|org\\.bouncycastle\\.|io\\.netty\\.handler\\.ssl\\.\\w*(OpenSsl|Conscrypt)).*");
     }
 
     @Test

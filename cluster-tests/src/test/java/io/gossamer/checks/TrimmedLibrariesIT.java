@@ -92,8 +92,7 @@ class TrimmedLibrariesIT {
                 }
             }
         }
-        // TextField is a field of a PDF form, and reports have no forms.
-        assertThat(icu).containsExactly("io/gossamer/text/HostNames", "org/openpdf/text/pdf/TextField");
+        assertThat(icu).containsExactly("io/gossamer/text/HostNames");
         assertThat(mcp).containsExactly("io/gossamer/cli/mcp");
     }
 
