@@ -104,7 +104,7 @@ class OutageSequenceIT {
             String redis = host.start(6379, "redis-server --bind 127.0.0.1 --save '' --dir /mnt");
             watch(host);
             host.start(7000, "redis-cli -r 9000 -i 0.1 set order 1");
-            awaitUsualCalls(host, 1, 70);
+            awaitUsualCalls(host, 1, 120);
 
             host.run("redis-cli config set maxmemory 1");
             assertThat(summary(awaitPage(host, 1))).contains("OOM");

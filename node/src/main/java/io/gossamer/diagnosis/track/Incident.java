@@ -69,7 +69,9 @@ final class Incident {
             return Answer.NO;
         }
         Optional<Diagnosis> own = outage.diagnosis();
-        if (own.filter(this::explains).isPresent()) {
+        boolean later =
+                own.filter(diagnosis -> isLaterFaultOfVictim(outage, diagnosis)).isPresent();
+        if (!later && own.filter(this::explains).isPresent()) {
             return Answer.JOIN;
         }
         boolean sameVictim =
@@ -80,13 +82,22 @@ final class Incident {
                 || !(sameVictim || beganWithIt(outage))) {
             return Answer.NO;
         }
-        if (!outage.isEcho() && own.filter(this::isSecondFault).isPresent()) {
+        if (later || (!outage.isEcho() && own.filter(this::isSecondFault).isPresent())) {
             return own.get().foundForNanos() < TrackLimits.CONFIRMED_NANOS ? Answer.WAIT : Answer.NO;
         }
         boolean known = own.isPresent()
                 || outage.hasWaited()
                 || (sameVictim && (isOpening() || outage.analysis().examined()));
         return known ? Answer.JOIN : Answer.WAIT;
+    }
+
+    /** Whether a victim has new trouble of its own, in which the analysis sees no part of the recorded cause. */
+    private boolean isLaterFaultOfVictim(Member outage, Diagnosis own) {
+        return !outage.isEcho()
+                && own.current()
+                && own.isVictimOf(state.getCause())
+                && Math.min(own.sinceNanos(), outage.episode.getOnsetNanos()) > state.getOpenedNanos()
+                && !outage.analysis().suspects().contains(state.getCause().getCulprit());
     }
 
     /** Trouble that begins after an incident has recovered is a new one, and an echo that is older than it is not its own. */
