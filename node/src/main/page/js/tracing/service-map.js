@@ -140,7 +140,7 @@ function Edge({ arrow, network, route: { curve, head, middle }, labelled, faded,
     <path d=${curve} stroke-width=${1.2 + Math.log10(1 + (figures?.perSecond ?? 0)) / 1.5} stroke-dasharray=${!figures ? "2 4" : edges[0].messaging || edges[0].linked ? "6 4" : undefined} />
     <polygon points=${head} />
     ${(labelled || selected) && html`<rect x=${middle.x - LABEL.width / 2} y=${middle.y - 18} width=${LABEL.width} height="36" />
-      ${rows.map(([text, tone], at) => html`<text class=${tone || ""} x=${middle.x} y=${middle.y + [-6, 14, 28][at]} text-anchor="middle">${text}</text>`)}`}
+      ${rows.map(([text, tone], at) => html`<text class=${tone || ""} x=${middle.x} y=${middle.y + [-6, 14, 28][at]} text-anchor="middle">${text + " "}</text>`)}`}
   </a>`;
 }
 
