@@ -252,7 +252,8 @@ class DistributionIT {
      * jars, or those that need a missing optional library.
      */
     private static boolean isLeftOutOfTheCache(String line) {
-        return line.matches(".* (picocli\\.|io\\.gossamer\\.cli\\.|org\\.bouncycastle\\.|io\\.netty\\.handler\\.ssl\\.\\w*(OpenSsl|Conscrypt)).*");
+        return line.matches(
+                ".* (picocli\\.|io\\.gossamer\\.cli\\.|org\\.bouncycastle\\.|io\\.netty\\.handler\\.ssl\\.\\w*(OpenSsl|Conscrypt)).*");
     }
 
     @Test

@@ -40,7 +40,9 @@ final class PagePack {
         String name = file.toString().replace('\\', '/');
         if (name.endsWith("/vendor/preact-hooks.mjs")) {
             // Its bare import would need an import map, which the security policy forbids.
-            return Files.readString(file).replace("from\"preact\"", "from\"./preact.mjs\"").getBytes(StandardCharsets.UTF_8);
+            return Files.readString(file)
+                    .replace("from\"preact\"", "from\"./preact.mjs\"")
+                    .getBytes(StandardCharsets.UTF_8);
         }
         return name.endsWith(".js") && !name.contains("/vendor/")
                 ? COMMENT_LINE.matcher(Files.readString(file)).replaceAll("").getBytes(StandardCharsets.UTF_8)
