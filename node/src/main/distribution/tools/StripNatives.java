@@ -1,3 +1,5 @@
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.jar.JarFile;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,7 +27,7 @@ import java.util.zip.ZipOutputStream;
  *
  * <p>A jar keeps a native library only if it is for this platform and has no extracted copy in lib/native. ICU loses its
  * locale data and dictionaries, 11 MB that converting host names does not need, and the 18 fonts that PdfFonts does not use go too.
- * So does a class for a newer Java that equals its only other version. All jars are left uncompressed.
+ * So does a class for a newer Java that equals its only other version, and an index for Quarkus. All jars are left uncompressed.
  */
 public final class StripNatives {
     private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|jnilib|dylib|a)");
@@ -60,6 +63,7 @@ public final class StripNatives {
             unused = zip.stream()
                     .map(entry -> entry.getName())
                     .filter(name -> ICU_LOCALE_DATA.matcher(name).matches()
+                            || name.equals("META-INF/jandex.idx")
                             || UNUSED_FONT.matcher(name).matches()
                             || (NATIVE.matcher(name).matches() && !isNeeded(name, extracted, architecture)))
                     .collect(Collectors.toCollection(HashSet::new));
@@ -76,12 +80,23 @@ public final class StripNatives {
                     ZipEntry kept = new ZipEntry(entry.getName());
                     kept.setTime(entry.getTime());
                     out.putNextEntry(kept);
-                    zip.getInputStream(entry).transferTo(out);
+                    if (entry.getName().equals(JarFile.MANIFEST_NAME)) {
+                        out.write(unsealed(zip.getInputStream(entry).readAllBytes()));
+                    } else {
+                        zip.getInputStream(entry).transferTo(out);
+                    }
                 }
             }
         }
         Files.move(copy, jar, StandardCopyOption.REPLACE_EXISTING);
         Files.setLastModifiedTime(jar, modified);
+    }
+
+    /** A class archive binds a sealed package to its jar's path, so Java would not start once the distribution has moved. */
+    private static byte[] unsealed(byte[] manifest) {
+        return new String(manifest, ISO_8859_1)
+                .replaceAll("(?im)^Sealed: true\\R", "")
+                .getBytes(ISO_8859_1);
     }
 
     private static List<String> copies(ZipFile zip) throws IOException {

@@ -61,8 +61,9 @@ record TrafficPattern(String name, int seconds, String right, Predicate<ServiceR
                                 .toList()
                                 .equals(List.of("warning")),
                         steady(1, (load, second) -> load.failedShare = within(second, 2 * HOUR, HOUR) ? 0.066 : 0)),
+                // Each of the first episodes may have another cause, so only the fourth continues an incident.
                 atMost(
-                        1,
+                        3,
                         "flapping",
                         2 * HOUR,
                         steady(2, (load, second) -> load.failedShare = second > HOUR && second % 70 < 25 ? 1 : 0)),

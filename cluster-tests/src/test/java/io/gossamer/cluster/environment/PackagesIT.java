@@ -177,6 +177,17 @@ class PackagesIT {
                 .hasLineCount(4);
     }
 
+    @Test
+    void theDaemonsArchiveWorksAwayFromWhereItWasWritten() throws IOException {
+        needPackages();
+        asRoot("tar -C /mnt/home -xzf '" + Packages.TARBALL.in(ClusterTest.checkout()) + "'");
+
+        assertThat(
+                        asRoot(
+                                "env -i PATH=/usr/bin:/bin GOSSAMER_JAVA_OPTS=-XX:AOTMode=on /mnt/home/gossamer-*/bin/gossamer agent --help"))
+                .contains("Usage: gossamer agent");
+    }
+
     /** RHEL 8 has glibc 2.28, and the C++ library of GCC 8. */
     @Test
     void thePackagesNeedNoNewerLibrariesThanRhel8Has() throws IOException {

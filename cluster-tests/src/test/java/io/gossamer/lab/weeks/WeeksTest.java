@@ -44,10 +44,10 @@ class WeeksTest {
     /** With these draws, the trouble returns just as its alert is about to resolve. */
     @ParameterizedTest
     @ValueSource(ints = {6, 12, 18, 4171})
-    void flappingIsOnePageWhateverIsDrawn(int seed) {
+    void flappingIsThreePagesWhateverIsDrawn(int seed) {
         run("--part=patterns", "--only=^flapping$", "--seed=" + seed);
 
-        assertThat(output.toString()).contains("pages: 1,");
+        assertThat(output.toString()).contains("pages: 3,");
     }
 
     @Test

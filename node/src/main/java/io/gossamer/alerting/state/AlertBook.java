@@ -339,7 +339,10 @@ final class AlertBook {
                     .setStateNanos(sinceNanos)
                     .setWallUnixMillis(now.getWallUnixMillis() - cleared.clearForNanos() / 1_000_000));
         }
-        long keepNanos = before.getFlapping()
+        boolean flapping = before.getFlapping()
+                || (before.getRule().equals(CausePlan.RULE)
+                        && before.getEpisode().getIncident().getFlapping());
+        long keepNanos = flapping
                 ? Flapping.KEEP_NANOS
                 : rules.rule(before.getRule(), before.getKey(), Map.of())
                         .keepFiringFor()

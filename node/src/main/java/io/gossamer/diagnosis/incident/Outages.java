@@ -261,8 +261,9 @@ final class Outages {
             case SITE, SERVICE -> examined ? interval : waitNanos;
             case PROBE -> !examined ? BRIEF_WAIT_NANOS : isServedInMesh(alert) ? interval : 0;
             case ECHO ->
-                SymptomAlerts.isFlood(alert)
-                                || analysis.diagnosis().isPresent()
+                (SymptomAlerts.isFlood(alert)
+                                        ? analysis.diagnosis().isEmpty() || !symptoms.isEmpty()
+                                        : analysis.diagnosis().isPresent())
                                 || symptoms.stream()
                                         .anyMatch(symptom -> symptom.getKey().equals(victim(alert))
                                                 && !symptom.getEpisode().hasIncident())

@@ -338,7 +338,13 @@ final class Incident {
         }
         state.setSeverest(members.stream().anyMatch(member -> member.outage.severest()));
         if (state.getShare() == 0) {
-            state.setShare(share).setShareNanos(Math.min(nowNanos, state.getOnsetNanos() + TrackLimits.STEADY_NANOS));
+            // The incident's own onset may be that of a flood of errors, which reaches back to an earlier fault.
+            long onset = members.stream()
+                    .filter(member -> member.isFailing() && member.outage.isCounted())
+                    .mapToLong(member -> member.episode.getOnsetNanos())
+                    .min()
+                    .orElse(nowNanos);
+            state.setShare(share).setShareNanos(Math.min(nowNanos, onset + TrackLimits.STEADY_NANOS));
         } else if (rise >= TrackLimits.RISING_SHARE) {
             state.setShare(share).setShareNanos(nowNanos);
         } else if (!steady && nowNanos - state.getShareNanos() >= TrackLimits.STEADY_NANOS) {

@@ -85,6 +85,12 @@ final class Member {
         return recent.subList(Math.max(0, recent.size() - TrackLimits.FLAPPING_EPISODES), recent.size());
     }
 
+    /** Whether a further episode that follows as quickly as this one did would continue its incident. */
+    boolean mayFlap() {
+        return episode.getEarlierNanosCount() >= TrackLimits.FLAPPING_EPISODES - 1
+                && episode.getOnsetNanos() - episode.getAfterNanos() < TrackLimits.AFTERMATH_NANOS;
+    }
+
     /** Whether it flaps, and has the diagnosis that it had last time, or again none. */
     boolean continuesFormer() {
         return episode.hasFormer()

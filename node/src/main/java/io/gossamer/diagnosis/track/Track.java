@@ -200,6 +200,7 @@ public final class Track {
                         .setOpenedNanos(nowNanos)
                         .setVictim(founder.outage.victim())
                         .setBrief(founder.isHealthy())
+                        .setFlapping(founder.mayFlap())
                         .setRecurring(episode.getEarlierBriefNanosCount() >= TrackLimits.RECURRING_EPISODES),
                 nowNanos);
         incident.add(founder);

@@ -119,7 +119,8 @@ class VariationTest {
         removed.add(Trial.of(run), List.of());
 
         assertThat(kept.misses()).hasSize(2);
-        assertThat(removed.row()).isEqualTo("| no-logs | 2 | 0 | 0 | 0 | 2 | 0 of 2 | 0 of 0 | 0 of 0 | 0 |");
+        assertThat(removed.row())
+                .isEqualTo("| no-logs | 2 | 0 | 0 | 0 | 2 | 0 of 2 | 0 of 0 | 0 of 0 | 0.00 | 0.00 | 0 |");
     }
 
     @Test
