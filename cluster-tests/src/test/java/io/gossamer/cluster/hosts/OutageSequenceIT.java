@@ -63,7 +63,7 @@ class OutageSequenceIT {
                 240,
                 () -> IsolatedHost.items(host.get("calls"), "pairs").stream()
                                 .filter(pair ->
-                                        pair.has("calls") && pair.get("calls").getAsLong() >= 10 * seconds)
+                                        pair.has("calls") && pair.get("calls").getAsLong() >= 10L * seconds)
                                 .count()
                         >= pairs);
     }
