@@ -33,10 +33,9 @@ jobs:
         with:
           distribution: temurin
           java-version: 25
-      - name: Install Maven
-        run: |
-          curl -fsSL https://repo.maven.apache.org/maven2/org/apache/maven/apache-maven/3.10.3/apache-maven-3.10.3-bin.tar.gz | tar -xzC /opt
-          echo /opt/apache-maven-3.10.3/bin >>"$GITHUB_PATH"
+      - uses: stCarolas/setup-maven@v5
+        with:
+          maven-version: 3.10.3
       - uses: mamba-org/setup-micromamba@v2
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
