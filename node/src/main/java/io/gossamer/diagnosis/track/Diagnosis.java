@@ -13,12 +13,16 @@ import java.util.Collections;
  */
 public record Diagnosis(TrackedCause cause, long sinceNanos, long foundForNanos, boolean hard, boolean current) {
     boolean isSameAs(TrackedCause other) {
-        return cause.getCulprit().equals(other.getCulprit()) && cause.getKind().equals(other.getKind());
+        return blames(other) && cause.getKind().equals(other.getKind());
+    }
+
+    boolean blames(TrackedCause other) {
+        return cause.getCulprit().equals(other.getCulprit());
     }
 
     /** Whether it blames the same component as the other, or one of the two is a victim of the other. */
     boolean isOnTrailOf(TrackedCause other) {
-        return cause.getCulprit().equals(other.getCulprit())
+        return blames(other)
                 || (cause.getName().equals(other.getName()) && mayShareHostWith(other))
                 || isVictimOf(other)
                 || isBehind(other);

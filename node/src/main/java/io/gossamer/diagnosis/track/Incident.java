@@ -163,6 +163,7 @@ final class Incident {
     /** Whether this is its diagnosis, or the one that a member has now for the trouble with which it opened. */
     private boolean explains(Diagnosis diagnosis) {
         return isRecorded(diagnosis)
+                || (isOpening() && state.hasCause() && diagnosis.blames(state.getCause()))
                 || members.stream()
                         .filter(member -> !member.isHealthy())
                         .anyMatch(member -> member.diagnosis()
@@ -338,13 +339,14 @@ final class Incident {
         }
         state.setSeverest(members.stream().anyMatch(member -> member.outage.severest()));
         if (state.getShare() == 0) {
-            // The incident's own onset may be that of a flood of errors, which reaches back to an earlier fault.
+            // Either onset may reach back to an earlier fault, so the later one counts.
             long onset = members.stream()
                     .filter(member -> member.isFailing() && member.outage.isCounted())
                     .mapToLong(member -> member.episode.getOnsetNanos())
                     .min()
                     .orElse(nowNanos);
-            state.setShare(share).setShareNanos(Math.min(nowNanos, onset + TrackLimits.STEADY_NANOS));
+            long steadyNanos = Math.max(onset, state.getOnsetNanos()) + TrackLimits.STEADY_NANOS;
+            state.setShare(share).setShareNanos(Math.min(nowNanos, steadyNanos));
         } else if (rise >= TrackLimits.RISING_SHARE) {
             state.setShare(share).setShareNanos(nowNanos);
         } else if (!steady && nowNanos - state.getShareNanos() >= TrackLimits.STEADY_NANOS) {
