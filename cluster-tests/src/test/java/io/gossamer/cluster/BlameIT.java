@@ -90,15 +90,28 @@ final class BlameIT {
                         && "n2,n3".equals(alert.getLabelsMap().get("cause_link")));
         Alert link = awaitAlert(
                 "healthy",
-                alert -> (alert.getId().equals(service.getCauseId())
-                                || alert.getCauseId().equals(service.getCauseId()))
-                        && alert.getSummary().contains("affects back, middle"));
+                alert -> alert.getSummary().contains("affects back, middle")
+                        && List.of(alert.getId(), alert.getCauseId()).contains(presentCauseOf(service)));
         assertThat(link.getEvidence(0).getStatement()).containsPattern("example traces: [0-9a-f]{32}");
         assertThat(search("n3,n2")).anySatisfy(call -> {
             assertThat(List.of(call.getCause(), call.getFrom(), call.getTo(), call.getDirection()))
                     .containsExactly("delay", "n2", "n3", "forward");
             assertThat(call.getNetworkSeconds()).isCloseTo(0.15, within(0.05));
         });
+    }
+
+    /** The alert that speaks for an incident may change when its culprit's own alert fires. */
+    private String presentCauseOf(Alert service) {
+        return lab
+                .client()
+                .call(MeshGrpc.getAlertsMethod(), AlertsRequest.getDefaultInstance())
+                .getAlertsList()
+                .stream()
+                .filter(alert -> alert.getId().equals(service.getId()))
+                .map(Alert::getCauseId)
+                .filter(id -> !id.isEmpty())
+                .findFirst()
+                .orElse("none");
     }
 
     private void errorsAlertEvenDuringALinkAlert() throws Exception {

@@ -117,7 +117,8 @@ final class Member {
 
     /** Whether it has been healthy for long enough to say that its trouble is over. */
     boolean isOver() {
-        return isHealthy() && (episode.getEnded() || outage.measured().healthyForNanos() >= TrackLimits.RECOVERY_NANOS);
+        return outage.measured().health() == Health.HEALTHY
+                && (episode.getEnded() || outage.measured().healthyForNanos() >= TrackLimits.RECOVERY_NANOS);
     }
 
     /** Whether it is the first stumble after a repair, of which the resolution says enough. */
