@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** One outage after another on real servers, with the defaults. The daemon knows them only by their calls and their access log. */
 @NullMarked
 class OutageSequenceIT {
-    private static final String GOSSAMER = "/mnt/gossamer/bin/gossamer ";
+    static final String GOSSAMER = "/mnt/gossamer/bin/gossamer ";
 
     /** The share of requests that fail is in /mnt/share. */
     private static final String APPLICATION = """
@@ -40,7 +40,7 @@ class OutageSequenceIT {
             nginx -c /mnt/nginx.conf
             """;
 
-    private static void watch(IsolatedHost host) throws IOException {
+    static void watch(IsolatedHost host) throws IOException {
         host.write("/mnt/web.yaml", """
                 calls: {observe: true}
                 host: {logs: {discover: true}}
@@ -56,7 +56,7 @@ class OutageSequenceIT {
     }
 
     /** A pair is judged once it has worked for a minute, and a single call that hangs after two. Each makes ten calls a second. */
-    private static void awaitUsualCalls(IsolatedHost host, int pairs, int seconds) {
+    static void awaitUsualCalls(IsolatedHost host, int pairs, int seconds) {
         Await.until("a leader", 120, () -> host.read("/mnt/output-0").contains("is the leader in term"));
         Await.until(
                 "the usual calls",
@@ -69,13 +69,13 @@ class OutageSequenceIT {
     }
 
     /** The first message of each alert. */
-    private static List<JsonObject> pages(IsolatedHost host) throws IOException {
+    static List<JsonObject> pages(IsolatedHost host) throws IOException {
         return host.pages("firing").stream()
                 .filter(page -> page.get("sequence").getAsInt() == 1)
                 .toList();
     }
 
-    private static JsonObject awaitPage(IsolatedHost host, int number) throws IOException {
+    static JsonObject awaitPage(IsolatedHost host, int number) throws IOException {
         try {
             Await.until("page " + number, 100, () -> pages(host).size() >= number);
         } catch (IllegalStateException timeout) {
@@ -86,12 +86,12 @@ class OutageSequenceIT {
         return page;
     }
 
-    private static String summary(JsonObject page) {
+    static String summary(JsonObject page) {
         return page.get("summary").getAsString();
     }
 
     /** The scenario itself lets this time pass. */
-    private static void pause(IsolatedHost host, Duration time) throws IOException {
+    static void pause(IsolatedHost host, Duration time) throws IOException {
         for (long left = time.toSeconds(); left > 0; left -= 10) {
             host.run("sleep " + Math.min(10, left));
         }

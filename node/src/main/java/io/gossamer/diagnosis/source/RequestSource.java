@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
 public final class RequestSource implements Source {
     private static final int SITES_MAX = 500;
     private static final int EXAMPLES_MAX = 64;
+    private static final String NGINX = "nginx";
 
     /** The present rate is that of this time. */
     private static final long RECENT_MILLIS = 15_000;
@@ -57,9 +59,16 @@ public final class RequestSource implements Source {
     private final Clock clock;
     private final Map<String, Site> sites = new LinkedHashMap<>(16, 0.75f, true);
 
+    private Function<String, Set<Entity>> nginxUpstreams = site -> Set.of();
+
     public RequestSource(String node, Clock clock) {
         this.node = node;
         this.clock = clock;
+    }
+
+    /** See {@link NginxSites}. */
+    public synchronized void askForNginxUpstreams(Function<String, Set<Entity>> bySite) {
+        nginxUpstreams = bySite;
     }
 
     public synchronized void add(List<LoggedRequest> requests) {
@@ -100,11 +109,7 @@ public final class RequestSource implements Source {
                             Edge.Kind.INSTANCE_OF,
                             service,
                             last));
-            site.latest.stream()
-                    .map(this::upstream)
-                    .flatMap(Optional::stream)
-                    .distinct()
-                    .forEach(upstream -> facts.add(service, Edge.Kind.CALLS, upstream, last));
+            upstreams(name, site).forEach(upstream -> facts.add(service, Edge.Kind.CALLS, upstream, last));
             Optional<Observation> failed = failures(service, site.failures, inquiry);
             failed.ifPresent(each -> facts.add(Observation.of(
                     service,
@@ -121,6 +126,21 @@ public final class RequestSource implements Source {
                     .ifPresent(facts::add);
             surge(service, site, inquiry).ifPresent(facts::add);
         });
+    }
+
+    /** Only a server with several sites leaves in doubt which of its calls are made for this one. */
+    private Collection<Entity> upstreams(String name, Site site) {
+        List<Entity> logged = site.latest.stream()
+                .flatMap(request -> upstream(request).stream())
+                .distinct()
+                .toList();
+        return logged.isEmpty() && isOfNginx(site) && sites.values().stream().filter(RequestSource::isOfNginx).count() > 1
+                ? nginxUpstreams.apply(name.equals(NGINX) ? "" : name)
+                : logged;
+    }
+
+    private static boolean isOfNginx(Site site) {
+        return site.latest.getFirst().program().equals(NGINX);
     }
 
     private Optional<Entity> upstream(LoggedRequest request) {
