@@ -24,7 +24,7 @@ export const SECTIONS = { home: "Home", incidents: "Incidents", explore: "Explor
 
 /** @type {(Route & Part)[]} */
 export const VIEWS = [
-  { name: "home", section: "home", key: "h", load: () => import("./home.js") },
+  { name: "home", section: "home", key: "h", needs: ["silences"], load: () => import("./home.js") },
 
   { name: "incidents", section: "incidents", tab: "Incidents", key: "i", range: "7d", load: () => import("./incidents/list.js") },
   { name: "incident", section: "incidents", range: "onset", load: () => import("./incidents/page.js") },
@@ -48,7 +48,7 @@ export const VIEWS = [
   { name: "targets", section: "services", tab: "Targets", load: () => import("./targets.js") },
 
   { name: "nodes", section: "nodes", tab: "Hosts", key: "n", needs: ["hosts"], load: () => import("./node.js"), component: "NodesView" },
-  { name: "node", section: "nodes", needs: ["hosts", "alerts"], load: () => import("./node.js"), component: "NodeView" },
+  { name: "node", section: "nodes", needs: ["hosts", "alerts", "silences"], load: () => import("./node.js"), component: "NodeView" },
   { name: "network", section: "nodes", tab: "Network", key: "m", needs: ["links", "alerts"], load: () => import("./network.js") },
   { name: "graph", section: "nodes", tab: "Graph", key: "g", needs: ["links"], load: () => import("./network.js"), component: "Graph" },
   { name: "link", section: "nodes", needs: ["hosts", "alerts"], load: () => import("./link.js"), component: "LinkView" },

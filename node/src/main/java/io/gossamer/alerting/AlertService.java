@@ -86,8 +86,10 @@ public final class AlertService {
         rpcs.async(MeshGrpc.getCloseAlertMethod(), Permission.OPERATE, (request, caller) -> close(request));
         rpcs.async(MeshGrpc.getAddNoteMethod(), Permission.OPERATE, (request, caller) -> notes.add(request));
         rpcs.async(MeshGrpc.getAddSilenceMethod(), Permission.OPERATE, (request, caller) -> addSilence(request));
-        MaintenanceService maintenance = new MaintenanceService(members, replication, commands);
-        rpcs.async(MeshGrpc.getMaintenanceMethod(), Permission.OPERATE, (request, caller) -> maintenance.set(request));
+        rpcs.async(
+                MeshGrpc.getMaintenanceMethod(),
+                Permission.OPERATE,
+                (request, caller) -> maintenance().set(request));
         rpcs.async(MeshGrpc.getExpireSilenceMethod(), Permission.OPERATE, (request, caller) -> expireSilence(request));
     }
 
@@ -161,6 +163,10 @@ public final class AlertService {
             }
         }
         return new AlertCounts(firing, pending, silenced, recovering);
+    }
+
+    MaintenanceService maintenance() {
+        return new MaintenanceService(members, replication, commands);
     }
 
     public SilencesReply silences(SilencesRequest request) {

@@ -141,6 +141,8 @@ public final class AlertingModule implements NodeModule {
     @Override
     public void register(Registry registry) {
         service.register(registry.rpcs());
+        registry.addStatusFields(
+                reply -> reply.setMaintenance(service.maintenance().line()));
         registry.metrics().add(tally);
         registry.metrics().addAll(loop::tallies);
         registry.limits()

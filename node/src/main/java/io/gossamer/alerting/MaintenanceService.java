@@ -14,28 +14,37 @@ import io.gossamer.proto.MemberStatus;
 import io.gossamer.proto.SilenceRecord;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Begins, extends and ends a {@link Maintenance}. */
 @NullMarked
 record MaintenanceService(MemberDirectory members, ReplicationModule replication, AlertCommands commands) {
+    private static final long SECOND = 1_000_000_000L;
+
     CompletableFuture<ChangeReply> set(MaintenanceRequest request) {
         Decisions.checkSeconds(request.getForSeconds(), true);
         boolean whole = request.getNode().isEmpty();
         String scope = whole
                 ? Maintenance.WHOLE_MESH
                 : members.resolve(request.getNode()).getName();
-        String name = whole ? "the whole mesh" : scope;
+        String name = nameOf(scope);
         List<SilenceRecord> earlier = replication.control().view().silences().values().stream()
                 .filter(silence -> scope.equals(silence.getMatchersOrDefault(Maintenance.LABEL, ""))
                         && SilenceRecords.isActive(silence, replication.stateNanosNow()))
                 .toList();
         if (request.getForSeconds() == 0) {
+            boolean covered = !whole
+                    && Maintenance.covers(
+                            replication.control().view(), Maintenance.WHOLE_MESH, replication.stateNanosNow());
             return end(earlier)
                     .thenApply(done -> Replies.changed(
-                            earlier.isEmpty()
-                                    ? name + " was not in maintenance"
-                                    : name + " is out of maintenance; what still fails is sent now"));
+                            covered
+                                    ? name
+                                            + " stays in the maintenance of the whole mesh; `gossamer maintenance --end` ends that"
+                                    : earlier.isEmpty()
+                                            ? name + " was not in maintenance"
+                                            : name + " is out of maintenance; what still fails is sent now"));
         }
         requireUpgradedVoters();
         long nanos = (long) Math.ceil(request.getForSeconds() * 1e9);
@@ -49,6 +58,21 @@ record MaintenanceService(MemberDirectory members, ReplicationModule replication
                 .thenApply(done -> Replies.changed(name + " is in maintenance for " + Decisions.spoken(nanos) + "; "
                         + (whole ? "no alert is sent" : "its alerts and the outages that it explains are not sent")
                         + ", and what still fails at the end pages"));
+    }
+
+    /** For {@code status}. Empty if nothing is in maintenance. */
+    String line() {
+        long now = replication.stateNanosNow();
+        return replication.control().view().silences().values().stream()
+                .filter(silence -> silence.containsMatchers(Maintenance.LABEL) && SilenceRecords.isActive(silence, now))
+                .map(silence -> nameOf(silence.getMatchersOrThrow(Maintenance.LABEL)) + " for another "
+                        + Decisions.spoken(Math.ceilDiv(silence.getEndsAt().getStateNanos() - now, SECOND) * SECOND))
+                .sorted()
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String nameOf(String scope) {
+        return scope.equals(Maintenance.WHOLE_MESH) ? "the whole mesh" : scope;
     }
 
     private CompletableFuture<Void> end(List<SilenceRecord> silences) {

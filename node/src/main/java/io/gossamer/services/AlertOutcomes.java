@@ -1,6 +1,7 @@
 package io.gossamer.services;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.alerting.paging.Paging;
 import io.gossamer.control.ControlView;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.ExplainPagingReply;
@@ -63,9 +64,11 @@ final class AlertOutcomes {
                 .forEach(reasons::add);
         if (reasons.isEmpty()) {
             reasons.add(
-                    alert.getCauseId().isEmpty()
-                            ? "It was only logged, because no route leads to a receiver."
-                            : "It is grouped under " + alert.getCauseId() + ", and was not sent itself.");
+                    !alert.getCauseId().isEmpty()
+                            ? "It is grouped under " + alert.getCauseId() + ", and was not sent itself."
+                            : alert.hasResolvedAt() || Paging.isRecovering(alert)
+                                    ? "It was not sent: it was muted while it lasted, it ended too soon, or no route leads to a receiver."
+                                    : "It was only logged, because no route leads to a receiver.");
         }
         return reasons;
     }

@@ -452,13 +452,20 @@ public final class Topology {
         return Stream.concat(Stream.of(caller), servicesOf(caller).stream()).flatMap(this::resolvedCalls);
     }
 
-    /** Whether measured calls show other programs of the caller's host to use a callee, and the caller to use only others. */
+    /** Whether measured calls show other programs of the caller's host to use a callee, and the caller to use only others, or none. */
     public boolean isCalledOnlyByOthers(Entity callee, Entity caller) {
         Set<Entity> own = measuredCalleesOf(caller);
-        return !own.isEmpty()
+        return (!own.isEmpty() || hasNamedCallers(callee, caller.node()))
                 && !own.contains(callee)
                 && instancesOn(caller.node()).stream()
                         .anyMatch(other -> measuredCalleesOf(other).contains(callee));
+    }
+
+    private boolean hasNamedCallers(Entity callee, String node) {
+        return about(Entity.host(node)).stream()
+                .filter(seen -> seen.is(Observation.Kind.MEASURED))
+                .flatMap(seen -> seen.pointsAt().stream())
+                .anyMatch(endpoint -> resolve(endpoint).contains(callee));
     }
 
     private Set<Entity> measuredCalleesOf(Entity caller) {

@@ -63,3 +63,4 @@ stopRisk: ""
 copies: ""
 calls: ""
 alertsRecovering: 0
+maintenance: ""

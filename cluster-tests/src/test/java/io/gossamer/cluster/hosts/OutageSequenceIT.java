@@ -111,9 +111,12 @@ class OutageSequenceIT {
             host.run("redis-cli config set maxmemory 0");
             pause(host, Duration.ofSeconds(30));
             assertThat(host.run(GOSSAMER + "alerts")).contains("recovering");
-            assertThat(host.attempt(GOSSAMER + "status").text()).contains("0 firing, 2 recovering");
+            assertThat(host.attempt(GOSSAMER + "status").text())
+                    .contains("0 firing, 2 recovering", "recovering: Redis");
 
             assertThat(host.run(GOSSAMER + "maintenance web --for 10m")).startsWith("web is in maintenance for 10m");
+            assertThat(host.attempt(GOSSAMER + "status").text())
+                    .containsPattern("maintenance +web for another (10|9)m");
             host.run("kill -STOP " + redis);
             Await.until(
                     "the muted outage",
@@ -174,7 +177,7 @@ class OutageSequenceIT {
             awaitPage(host, 2);
             assertThat(pages(host))
                     .map(OutageSequenceIT::summary)
-                    .satisfiesExactly(
+                    .satisfiesExactlyInAnyOrder(
                             first -> assertThat(first).startsWith("Redis"),
                             second -> assertThat(second).startsWith("PostgreSQL"));
             host.run("kill -CONT " + redis);

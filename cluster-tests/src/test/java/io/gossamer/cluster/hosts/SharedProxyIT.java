@@ -127,7 +127,8 @@ class SharedProxyIT {
         fail("shopapp", 1, 0);
         Await.until("the first page", 60, () -> !pages().isEmpty());
         JsonObject first = OutageSequenceIT.pages(host).getFirst();
-        host.run(OutageSequenceIT.GOSSAMER + "alerts ack " + first.get("alertId").getAsString());
+        host.run(
+                OutageSequenceIT.GOSSAMER + "alerts ack " + first.get("alertId").getAsString());
         OutageSequenceIT.pause(host, Duration.ofSeconds(40));
         fail("shopapp", 0, 100);
         Await.until("the shop's resolution", 60, () -> !host.pages("resolved").isEmpty());

@@ -349,7 +349,7 @@ class OnCallIT extends ClusterTest {
     }
 
     private void beginAndEndMaintenance() throws IOException {
-        browser.go("#/alerts");
+        browser.go("#/node/n1");
         browser.await("#maintenance");
         browser.click("#maintenance");
         browser.fill("dialog [name=comment]", MARKUP);

@@ -84,6 +84,17 @@ class InstallationIT {
     }
 
     @Test
+    void initFailsIfTheDaemonCannotStart() throws IOException {
+        Packages.DEB.copyTo(host);
+        host.control("up");
+        host.sh("apt-get install -y ./*.deb; echo GOSSAMER_JAVA_OPTS=-Xmx1k >/etc/default/gossamer");
+
+        assertThat(host.sh("gossamer init --service 2>&1 || echo exit $?"))
+                .contains("its daemon has ended", "exit 1")
+                .doesNotContain("Started the service");
+    }
+
+    @Test
     void joiningTwiceChangesNothing() throws IOException {
         Packages.DEB.copyTo(host);
         host.control("up");

@@ -187,6 +187,7 @@ public final class InitCommand extends Verb {
             offerCallsHelper(out, forService);
         }
         if (started) {
+            SystemService.checkThatItStaysUp();
             out.println("Started the service. `gossamer status --wait` shows when it is ready.");
         } else if (forService) {
             out.println("Start this node:\n  systemctl enable --now gossamer");
@@ -273,6 +274,7 @@ public final class InitCommand extends Verb {
             CallsHelperService.setUp(terminal().out());
         }
         if (restarted) {
+            SystemService.checkThatItStaysUp();
             terminal().out().println("Restarted the service.");
         }
         return ExitCode.OK;

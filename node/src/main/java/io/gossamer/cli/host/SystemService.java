@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
+import java.time.Duration;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -22,6 +23,7 @@ final class SystemService {
 
     private static final String USER = "gossamer";
     private static final String UNIT = "gossamer.service";
+    private static final Duration START_TIME = Duration.ofSeconds(3);
     private static final Path LOCAL_UNITS = Path.of("/etc/systemd/system");
 
     private SystemService() {}
@@ -119,6 +121,18 @@ final class SystemService {
         return true;
     }
 
+    /** systemd counts a service as started once its program runs. A daemon that cannot start has ended within these seconds. */
+    static void checkThatItStaysUp() throws IOException, InterruptedException {
+        String first = run("systemctl", "show", "--value", "-p", "InvocationID", UNIT);
+        Thread.sleep(START_TIME);
+        if (!succeeds("systemctl", "is-active", UNIT)
+                || !first.equals(run("systemctl", "show", "--value", "-p", "InvocationID", UNIT))) {
+            throw new CommandException(
+                    ExitCode.FAILED,
+                    "the service is set up, but its daemon has ended; `journalctl -u gossamer` says why");
+        }
+    }
+
     private static UserPrincipal lookUpUser() throws IOException {
         return FileSystems.getDefault().getUserPrincipalLookupService().lookupPrincipalByName(USER);
     }
@@ -136,11 +150,13 @@ final class SystemService {
         return new ProcessBuilder(command).start().onExit().join().exitValue() == 0;
     }
 
-    static void run(String... command) throws IOException, InterruptedException {
+    /** Returns the output. */
+    static String run(String... command) throws IOException, InterruptedException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
         if (process.waitFor() != 0) {
             throw new CommandException(ExitCode.FAILED, "`" + String.join(" ", command) + "` failed: " + output);
         }
+        return output;
     }
 }

@@ -40,6 +40,7 @@ final class StatusPage {
                 (reply.getAlertsFiring() - reply.getAlertsRecovering()) + " firing, "
                         + (reply.getAlertsRecovering() == 0 ? "" : reply.getAlertsRecovering() + " recovering, ")
                         + reply.getAlertsPending() + " pending");
+        row(table, "maintenance", reply.getMaintenance());
         row(table, "servers", servers.map(ServerLines::summary).orElse(""));
         row(table, "raft", raft(reply.getRaft()));
         row(table, "self", self(reply.getSelf()));

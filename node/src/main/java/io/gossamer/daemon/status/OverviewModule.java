@@ -98,6 +98,7 @@ public final class OverviewModule implements NodeModule {
         diagnosis.incidents(false).stream()
                 .filter(incident -> !OverviewMapper.everyFiring(incident, Alert::getSilenced))
                 .findFirst()
-                .ifPresent(worst -> reply.setWorstIncident(worst.getSeverity() + ": " + worst.getSummary()));
+                .ifPresent(worst -> reply.setWorstIncident(
+                        (worst.getRecovering() ? "recovering" : worst.getSeverity()) + ": " + worst.getSummary()));
     }
 }

@@ -20,6 +20,7 @@ import io.gossamer.topology.Source;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,6 +42,9 @@ public final class CallSource implements Source {
 
     private static final long STALE_MILLIS = 10_000;
 
+    /** A few short connections of any program lose its name. More than this share may be those of a program that never has one. */
+    private static final double UNNAMED_SHARE_MAX = 0.05;
+
     private record Call(Entity caller, Entity callee) {}
 
     private record Trouble(Call call, Kind kind) {}
@@ -58,6 +62,7 @@ public final class CallSource implements Source {
 
     private final String node;
     private final Map<Call, Long> callsMillis = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Call, Long> successes = new HashMap<>();
     private final Set<Use> outsideNames = Collections.newSetFromMap(new LinkedHashMap<>(16, 0.75f, true));
     private final Map<Trouble, Run> runs = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -85,6 +90,7 @@ public final class CallSource implements Source {
                 Call call = new Call(caller(row.getCaller()), endpoint(row.getCallee()));
                 if (row.getCounts().getSucceeded() + row.getCounts().getOpen() > 0) {
                     callsMillis.put(call, nowMillis);
+                    successes.merge(call, (long) row.getCounts().getSucceeded(), Long::sum);
                 }
                 if (row.getCallee().getKind() == CallParty.Kind.OUTSIDE
                         && !row.getCallee().getName().contains(":")) {
@@ -122,6 +128,7 @@ public final class CallSource implements Source {
         callsMillis
                 .values()
                 .removeIf(millis -> callsMillis.size() > ENTRIES_MAX || nowMillis - millis > Inquiry.HISTORY_MILLIS);
+        successes.keySet().retainAll(callsMillis.keySet());
         outsideNames.removeIf(use -> outsideNames.size() > ENTRIES_MAX);
         runs.values().removeIf(run -> runs.size() > ENTRIES_MAX || isOver(run.seen(), nowMillis));
     }
@@ -311,7 +318,9 @@ public final class CallSource implements Source {
                 .distinct()
                 .forEach(caller -> facts.add(Observation.of(caller, Kind.MEASURED, 0, inquiry.nowMillis())));
         if (inquiry.nowMillis() - latestMillis < STALE_MILLIS) {
-            facts.add(Observation.of(Entity.host(node), Kind.MEASURED, 0, inquiry.nowMillis()));
+            Observation measuredHost = Observation.of(Entity.host(node), Kind.MEASURED, 0, inquiry.nowMillis());
+            facts.add(measuredHost);
+            calleesOfNamedCallers().forEach(callee -> facts.add(measuredHost.pointingAt(callee)));
         }
         consumers.forEach(
                 (name, consumer) -> facts.add(Entity.service(name), Edge.Kind.MEASURED_AT, consumer, latestMillis));
@@ -344,6 +353,20 @@ public final class CallSource implements Source {
                             run.seen().lastMillis()));
             addNames(call.callee(), run, facts);
         });
+    }
+
+    /** What this host calls, where nearly all of those calls have the name of their program. */
+    private List<Entity> calleesOfNamedCallers() {
+        Map<Entity, Long> named = new LinkedHashMap<>();
+        successes.forEach((call, count) -> {
+            if (call.caller().is(Entity.Kind.INSTANCE) && call.caller().node().equals(node)) {
+                named.merge(call.callee(), count, Long::sum);
+            }
+        });
+        named.entrySet()
+                .removeIf(each -> successes.getOrDefault(new Call(Entity.host(node), each.getKey()), 0L)
+                        >= UNNAMED_SHARE_MAX * each.getValue());
+        return List.copyOf(named.keySet());
     }
 
     /** Names an outside callee as the calls in trouble do. A name that does not resolve concerns the programs that have called it. */

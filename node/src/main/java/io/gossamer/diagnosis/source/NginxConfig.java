@@ -61,7 +61,8 @@ final class NginxConfig {
                     throw new IOException("beyond the limits");
                 }
                 String text = new String(Files.readAllBytes(file), UTF_8);
-                found.addAll(block(TOKEN.matcher(text).results().map(MatchResult::group).iterator(), depth));
+                found.addAll(block(
+                        TOKEN.matcher(text).results().map(MatchResult::group).iterator(), depth));
             }
         } catch (IOException | IllegalArgumentException unreadable) {
             found.add(new Directive(List.of(UNREAD), List.of()));

@@ -134,7 +134,12 @@ public final class RequestSource implements Source {
                 .flatMap(request -> upstream(request).stream())
                 .distinct()
                 .toList();
-        return logged.isEmpty() && isOfNginx(site) && sites.values().stream().filter(RequestSource::isOfNginx).count() > 1
+        return logged.isEmpty()
+                        && isOfNginx(site)
+                        && sites.values().stream()
+                                        .filter(RequestSource::isOfNginx)
+                                        .count()
+                                > 1
                 ? nginxUpstreams.apply(name.equals(NGINX) ? "" : name)
                 : logged;
     }

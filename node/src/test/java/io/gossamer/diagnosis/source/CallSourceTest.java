@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CallSourceTest {
     private static final CallWindow.Pair ROW = CallWindow.Pair.newBuilder()
@@ -61,6 +63,40 @@ class CallSourceTest {
     void theLongWaitOfOneSubscriberIsNoEvidenceAgainstItsServer() {
         assertThat(after(1, Optional.empty()).observations()).noneMatch(seen -> seen.is(Observation.Kind.WAITS));
         assertThat(after(4, Optional.empty()).observations()).anyMatch(seen -> seen.is(Observation.Kind.WAITS));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "4, true", "20, false"})
+    void aCalleeHasNamedCallersUnlessManyCallsHaveOnlyTheirHost(int unnamed, boolean named) {
+        List<CallWindow.Pair> rows = List.of(
+                ROW.toBuilder()
+                        .setCaller(CallParty.newBuilder()
+                                .setKind(CallParty.Kind.PROGRAM)
+                                .setNode("h1")
+                                .setProgram("shop"))
+                        .setCounts(CallCounts.newBuilder().setSucceeded(100))
+                        .build(),
+                ROW.toBuilder()
+                        .setCaller(CallParty.newBuilder()
+                                .setKind(CallParty.Kind.HOST)
+                                .setNode("h1"))
+                        .setCounts(CallCounts.newBuilder().setSucceeded(unnamed))
+                        .build());
+        Facts facts = after(new JudgedCalls(
+                ROW.getCaller(),
+                ROW.getCallee(),
+                rows,
+                1,
+                new JudgedCalls.Habit(true, "", 4, 4, false, 100_000, Optional.empty(), Optional.empty()),
+                100,
+                new JudgedCalls.Failures(0, Optional.empty(), "", 0),
+                new JudgedCalls.Delays(100, 0, 0, 0, 0, false, 1, 1, false),
+                Optional.empty(),
+                Optional.empty()));
+
+        assertThat(new Topology(facts)
+                        .isCalledOnlyByOthers(Entity.endpoint("", "10.0.0.2", 1883), Entity.instance("h1", "idle")))
+                .isEqualTo(named);
     }
 
     private Facts afterWindowsOf(JudgedCalls.Habit habit, JudgedCalls.Delays delays) {
