@@ -38,17 +38,22 @@ final class Incident {
                 .setIncident(state)
                 .clearFormer()
                 .setCulprit(member.analysis().culprit());
-        if (member.outage.isCounted()
-                && member.episode.hasDueNanos()
-                && !state.getVictim().isEmpty()
-                && members.stream().allMatch(other -> other == member || other.isEcho())) {
-            state.setVictim(member.outage.victim());
-        }
+        preferAsVictim(member);
         if (isOpening()) {
             state.setOnsetNanos(Math.min(state.getOnsetNanos(), member.episode.getOnsetNanos()));
             if (member.episode.getCulprit()) {
                 state.clearVictim();
             }
+        }
+    }
+
+    /** An incident that an echo has opened lasts as long as the outage behind it. */
+    private void preferAsVictim(Member member) {
+        if (member.outage.isCounted()
+                && member.episode.hasDueNanos()
+                && !state.getVictim().isEmpty()
+                && members.stream().allMatch(other -> other == member || other.isEcho() || !other.episode.hasDueNanos())) {
+            state.setVictim(member.outage.victim());
         }
     }
 
@@ -204,6 +209,7 @@ final class Incident {
 
     /** Applies the latest measurements and diagnoses. Members that need another incident are removed. */
     void review() {
+        members.forEach(this::preferAsVictim);
         members.forEach(member -> member.episode.setCulprit(member.episode.getCulprit()
                 || (member.analysis().culprit()
                         && member.diagnosis().filter(this::isRecorded).isPresent())));
@@ -212,6 +218,7 @@ final class Incident {
             state.clearBrief();
         }
         rediagnose();
+        noteEndOfCause();
         members.stream().filter(this::hasOtherFault).toList().forEach(this::remove);
         releaseSurvivors();
     }
@@ -272,21 +279,27 @@ final class Incident {
         long lastingNanos = isConfirmed()
                 ? TrackLimits.CONFIRMED_NANOS
                 : own.hard() ? TrackLimits.REPAIR_NANOS : TrackLimits.AFTERMATH_NANOS;
-        return (isSecondFault(own) || hidden) && own.foundForNanos() >= lastingNanos;
+        // A host or a program is back before what depends on it has recovered.
+        boolean justRepaired = state.getVictim().isEmpty()
+                && state.hasCauseEndedNanos()
+                && nowNanos - state.getCauseEndedNanos() < lastingNanos;
+        return (isSecondFault(own) || hidden) && own.foundForNanos() >= lastingNanos && !justRepaired;
+    }
+
+    private void noteEndOfCause() {
+        if (members.stream()
+                .anyMatch(member ->
+                        isAnchor(member) && member.episode.hasDueNanos() && !member.isHealthy() && !isLateEcho(member))) {
+            state.clearCauseEndedNanos();
+        } else if (!state.hasCauseEndedNanos()) {
+            state.setCauseEndedNanos(nowNanos);
+        }
     }
 
     /** Once the culprit or the first victim has recovered, what still fails is decided afresh. */
     private void releaseSurvivors() {
-        if (members.stream()
-                .anyMatch(member -> isAnchor(member)
-                        && member.episode.hasDueNanos()
-                        && !member.isHealthy()
-                        && !isLateEcho(member))) {
-            state.clearCauseEndedNanos();
-            return;
-        }
         if (!state.hasCauseEndedNanos()) {
-            state.setCauseEndedNanos(nowNanos);
+            return;
         }
         long ended = state.getCauseEndedNanos();
         for (Member member : List.copyOf(members)) {
