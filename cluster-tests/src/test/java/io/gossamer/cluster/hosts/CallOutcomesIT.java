@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.cluster.environment.NeedsRoot;
 import io.gossamer.cluster.hosts.ObservedClients.Run;
+import io.gossamer.proto.CallCounts;
 import io.gossamer.proto.CallReport;
 import io.gossamer.topology.CallTotals;
 import io.gossamer.topology.Latencies;
@@ -33,6 +34,7 @@ class CallOutcomesIT {
                 server {
                     listen 80 fastopen=16; listen 443 ssl http2; listen 444 ssl proxy_protocol;
                     location = /ok { return 200 ok; }
+                    location = /fail { return 503; }
                     location ~ php$ { include /etc/nginx/fastcgi.conf; fastcgi_pass 127.0.0.1:9000; fastcgi_buffering off; }
                 }
             }
@@ -174,6 +176,35 @@ class CallOutcomesIT {
                             .counts(6379)
                             .getOperationsMap())
                     .containsEntry("SET", 20_000);
+        }
+    }
+
+    @Test
+    void httpPipelines() throws IOException {
+        try (ObservedClients clients = new ObservedClients("nginx")) {
+            clients.sh(NGINX + "head -c 5000 large >page");
+            clients.host.write("pipeline.py", """
+                    import socket, sys
+                    client = socket.create_connection(('127.0.0.1', 80))
+                    replies = client.makefile('rb')
+                    for _ in range(int(sys.argv[1])):
+                        client.sendall(''.join(f'GET /{path} HTTP/1.1\\r\\nHost: a\\r\\n\\r\\n' for path in sys.argv[2:]).encode())
+                        for _ in sys.argv[2:]:
+                            print('ok' if b' 200 ' in replies.readline() else 'failed')
+                            headers = dict(line.split(b':', 1) for line in iter(replies.readline, b'\\r\\n'))
+                            replies.read(int(headers[b'Content-Length']))
+                    """);
+            clients.host.startObserver("");
+            agree(clients, 80, "python3 pipeline.py 10 ok fail", "ERROR 503");
+
+            // Until the port is read whole, replies may lie beyond the captured bytes.
+            String deep = "python3 pipeline.py 3 $(yes page fail ok | head -n 20)";
+            CallCounts first = clients.run(deep).counts(80);
+            softly.assertThat(first.getSucceeded()).isLessThanOrEqualTo(120);
+            softly.assertThat(first.getUnknown() > 0 || first.getSucceeded() + CallTotals.failed(first) == 180)
+                    .as("%s", first)
+                    .isTrue();
+            agree(clients, 80, deep, "ERROR 503");
         }
     }
 

@@ -1,10 +1,11 @@
 package io.gossamer.calls.protocol;
 
+import io.gossamer.calls.protocol.HttpBody.State;
 import io.gossamer.proto.CallFailures;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the request lines, the statuses and the ends of the replies of HTTP/1 (RFC 9112). It quotes nothing. */
+/** Reads the request lines, the statuses and the ends of the replies of HTTP/1 (RFC 9112), also in a pipeline. It quotes nothing. */
 final class Http implements Recogniser {
     static final Words METHODS = new Words("""
             GET HEAD POST PUT PATCH DELETE OPTIONS CONNECT TRACE QUERY PURGE PROPFIND PROPPATCH MKCOL COPY MOVE LOCK UNLOCK REPORT""");
@@ -21,12 +22,31 @@ final class Http implements Recogniser {
 
     private static final String HOST_FIELD = "HOST: ";
 
-    private final HttpBody body = new HttpBody();
+    static final String VERSION = "HTTP/1.";
+
+    /** A request line that is cut shorter than this may not show its method. */
+    private static final int METHOD_BYTES_MAX = 10;
+
+    private final HttpBody requests = new HttpBody(true);
+    private final HttpBody replies = new HttpBody(false);
     private boolean namesServer = true;
     private int hostHash;
 
-    /** Of the request that awaits its status. It is empty if the request line was not seen. */
-    private @Nullable String method;
+    /** Of the latest request. It is empty if the request line was not seen. */
+    private String method = "";
+
+    /** How many requests await their status, and a bit for each of the first that is a HEAD. */
+    private int unanswered;
+
+    private long heads;
+
+    /** Whether the reply that is being read is a success once it is complete. */
+    private boolean succeeding;
+
+    /** Whether the client may have sent requests that were not seen. They show only in their replies. */
+    private boolean requestsCut;
+
+    private boolean hasMissedOutcomes;
 
     static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
         if (fromClient) {
@@ -38,14 +58,14 @@ final class Http implements Recogniser {
             return null;
         }
         Http http = new Http();
-        http.method = "";
+        http.requestsCut = true;
         return http;
     }
 
-    /** Empty unless a request line begins here. */
+    /** Empty unless a request line begins the segment. */
     private static String methodOf(Segment data) {
-        String method = METHODS.at(data, 0);
-        if (method.isEmpty() || !data.has(0, method) || data.u8(method.length()) != ' ') {
+        String method = methodAt(data, 0);
+        if (method.isEmpty()) {
             return "";
         }
         int targetEnd = data.find(' ', method.length() + 1);
@@ -53,8 +73,17 @@ final class Http implements Recogniser {
         return data.has(targetEnd, " HTTP/1.") || (cut && data.u8(method.length() + 1) == '/') ? method : "";
     }
 
+    private static String methodAt(Segment data, int at) {
+        // This is most of the traffic, and looking a word up costs more.
+        if (data.has(at, "GET ")) {
+            return "GET";
+        }
+        String method = METHODS.at(data, at);
+        return data.has(at, method) && data.u8(at + method.length()) == ' ' ? method : "";
+    }
+
     private static int statusAt(Segment data, int at) {
-        int status = data.has(at, "HTTP/1.") && data.u8(at + 8) == ' ' ? data.threeDigits(at + 9) : -1;
+        int status = data.has(at, VERSION) && data.u8(at + 8) == ' ' ? data.threeDigits(at + 9) : -1;
         return status >= 100 && status < 600 ? status : -1;
     }
 
@@ -65,26 +94,79 @@ final class Http implements Recogniser {
 
     @Override
     public boolean needsWholePackets() {
-        return body.hasHadLongHeaders();
+        return hasMissedOutcomes;
+    }
+
+    @Override
+    public boolean pairsReplies() {
+        return replies.state() != State.LOST && replies.state() != State.ENDLESS;
     }
 
     @Override
     public void onRequest(Segment data, Turn turn) {
-        if (!turn.isNew()) {
-            return;
+        if (turn.isNew() && !turn.hasListedCalls()) {
+            forgetCalls();
         }
-        body.forget();
-        method = methodOf(data);
-        if (method.isEmpty()) {
-            turn.expectNoReply(); // perhaps the rest of a body, which the server has answered early
-        } else {
-            int start = method.length() + 1;
+        // A client that has had an early answer need not send the rest of its body.
+        String first = turn.isNew() || requests.state() == State.DONE ? methodOf(data) : "";
+        int at = data.length();
+        if (!first.isEmpty()) {
             namesServer = namesServer && turn.wantsServerName();
-            if (namesServer && data.u8(start) == '/') {
+            if (namesServer && data.u8(first.length() + 1) == '/') {
                 readHost(data, turn);
             }
-            setRoute(method, data, start, data.find(' ', start), turn);
+            at = readRequest(first, data, 0, turn);
+        } else if (requests.isAwaited()) {
+            at = requests.read(data, 0, false);
+        } else {
+            requests.lose();
         }
+        if (first.isEmpty() && at == data.length() && turn.isNew()) {
+            turn.expectNoReply(); // perhaps the rest of a body, which the server has answered early
+        }
+        while (at < data.length()) {
+            at = readNextRequest(data, at, turn);
+        }
+        requestsCut |= requests.state() == State.LOST && turn.hasListedCalls();
+    }
+
+    private void forgetCalls() {
+        unanswered = 0;
+        heads = 0;
+        succeeding = false;
+        requestsCut = false;
+        if (replies.state() != State.BYTES) {
+            replies.forget();
+        }
+    }
+
+    /** Reads what follows another request in the same segment. */
+    private int readNextRequest(Segment data, int at, Turn turn) {
+        String next = methodAt(data, at);
+        int first = data.u8(at);
+        if (!next.isEmpty() || (at + METHOD_BYTES_MAX > data.captured() && first >= 'A' && first <= 'Z')) {
+            return readRequest(next, data, at, turn);
+        }
+        requests.lose();
+        return data.length();
+    }
+
+    /** Returns the offset of the next request. */
+    private int readRequest(String name, Segment data, int at, Turn turn) {
+        method = name;
+        if (name.equals("HEAD") && unanswered >= Long.SIZE) {
+            replies.lose();
+        } else if (name.equals("HEAD")) {
+            heads |= 1L << unanswered;
+        }
+        unanswered++;
+        turn.addCall("");
+        if (!name.isEmpty()) {
+            int start = at + name.length() + 1;
+            int end = data.find(' ', start);
+            setRoute(name, data, start, end < data.length() ? end : start, turn);
+        }
+        return requests.begin(data, at, name.equals("GET") || name.equals("HEAD"), false);
     }
 
     /** A proxy passes on the name that its visitor has sent, which is not that of the server behind it. */
@@ -131,37 +213,79 @@ final class Http implements Recogniser {
 
     @Override
     public void onReply(Segment data, Turn turn) {
-        if (body.isAwaited()) {
-            body.read(data, 0, turn);
-            return;
-        }
-        int at = 0;
-        int status = statusAt(data, at);
-        if (method == null || status < 0) {
-            if (method != null) {
-                turn.doubtOutcome();
+        if (replies.isAwaited() && data.isFirst() && statusAt(data, 0) > 0) {
+            // The last reply was shorter than it seemed.
+            if (succeeding) {
+                replies.lose();
+            } else {
+                replies.forget();
             }
-            return;
         }
+        int at = replies.isAwaited() ? endPart(replies.read(data, 0, unanswered > 0), turn) : 0;
+        while (at < data.length() && replies.state() == State.DONE && (unanswered > 0 || requestsCut)) {
+            at = readReply(data, at, turn);
+        }
+        if (!pairsReplies() && (succeeding || unanswered > 0)) {
+            hasMissedOutcomes |= !data.isWhole() && (replies.hasHadLongHeaders() || unanswered > 0);
+            turn.doubtOutcome();
+        }
+        turn.setUnfinished(pairsReplies() && (succeeding || unanswered > 0));
+    }
+
+    /** Returns the offset of the next reply. */
+    private int readReply(Segment data, int start, Turn turn) {
+        int at = start;
+        int status = statusAt(data, at);
         while (status >= 100 && status < 200 && status != SWITCHING_PROTOCOLS) {
-            int blank = data.find("\r\n\r\n", at, data.captured());
-            at = blank < 0 ? data.captured() : blank + 4;
+            at = data.afterBlankLine(at);
+            if (at < 0 || at == data.length()) {
+                if (start == 0) {
+                    turn.keepWaiting();
+                }
+                return data.length();
+            }
             status = statusAt(data, at);
         }
+        if (unanswered == 0) {
+            if (status == REQUEST_TIMEOUT || (status < 0 && at + VERSION.length() < data.captured())) {
+                requestsCut = false;
+                return data.length();
+            }
+            turn.addCall(""); // if its status is not captured, it stands for the rest of the pipeline
+            unanswered++;
+        }
         if (status < 0) {
-            turn.keepWaiting();
-            return;
+            replies.lose();
+            return data.length();
         }
-        turn.setCalls(1);
-        count(method, status, turn);
-        if (status == SWITCHING_PROTOCOLS && data.contains(": h2c\r", at, data.captured())) {
-            turn.handOver();
-        } else if (status == SWITCHING_PROTOCOLS || (method.equals("CONNECT") && status < 300)) {
-            turn.becomeStream();
-        } else if (status < 300 && status != NO_CONTENT && !method.equals("HEAD") && !method.isEmpty()) {
-            body.begin(data, at, turn);
+        boolean head = (heads & 1) != 0;
+        heads >>>= 1;
+        unanswered--;
+        count(unanswered == 0 ? method : "GET", status, turn);
+        if (status == SWITCHING_PROTOCOLS || (method.equals("CONNECT") && status < 300)) {
+            turn.endCall();
+            if (data.contains(": h2c\r", at, data.captured())) {
+                turn.handOver();
+            } else {
+                turn.becomeStream();
+            }
+            return data.length();
         }
-        method = null;
+        boolean bodiless = head || status == NO_CONTENT || status == NOT_MODIFIED;
+        succeeding = status < 300 && !bodiless && !method.isEmpty();
+        if (!succeeding) {
+            turn.endCall();
+        }
+        return endPart(replies.begin(data, at, bodiless, unanswered > 0), turn);
+    }
+
+    /** Ends the call if this part has completed its reply. */
+    private int endPart(int next, Turn turn) {
+        if (succeeding && (replies.state() == State.DONE || replies.state() == State.ENDLESS)) {
+            succeeding = false;
+            turn.endCall();
+        }
+        return next;
     }
 
     /** Many sites redirect every unknown page, so that does not show that a page exists. */
@@ -179,7 +303,8 @@ final class Http implements Recogniser {
 
     @Override
     public void onGap() {
-        body.forget();
-        method = null;
+        forgetCalls();
+        requests.lose();
+        replies.forget();
     }
 }

@@ -143,6 +143,25 @@ public final class Segment {
         return Math.min(at, captured);
     }
 
+    /** The index after the next CRLF CRLF, or -1. It looks at only one byte in four of other text. */
+    int afterBlankLine(int from) {
+        byte[] all = bytes;
+        int end = offset + captured;
+        for (int at = offset + Math.max(0, from) + 3; at < end; ) {
+            byte last = all[at];
+            if (last > '\r') {
+                at += 4;
+            } else if (last != '\n') {
+                at++;
+            } else if (all[at - 2] == '\n' && all[at - 1] == '\r' && all[at - 3] == '\r') {
+                return at + 1 - offset;
+            } else {
+                at += 2;
+            }
+        }
+        return -1;
+    }
+
     /** The index of the text if it lies between the two others, or -1. */
     int find(String ascii, int from, int to) {
         for (int at = from; at <= Math.min(to, captured) - ascii.length(); at++) {

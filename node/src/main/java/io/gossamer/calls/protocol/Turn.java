@@ -31,7 +31,7 @@ public interface Turn {
     /** Names the call that is being answered, in place of its name. */
     void renameCall(String operation);
 
-    /** Names the call after its route. The path lies between the offsets and has no query. It is empty if it is not known. */
+    /** Names the latest call after its route. The path lies between the offsets and has no query. It is empty if it is not known. */
     void setRoute(String method, Segment data, int pathStart, int pathEnd);
 
     /** The reply shows that the path exists. Only such paths get a route of their own. */

@@ -67,7 +67,6 @@ final class Conversation implements Turn {
 
     // The present turn.
     private final TurnCalls calls = new TurnCalls();
-    private String pattern = "";
     private boolean untimed;
 
     /** Whether the answer may be a ticket, and whether a likely ticket has been passed over. */
@@ -107,7 +106,6 @@ final class Conversation implements Turn {
     private void begin(long micros, boolean carriesOver) {
         state = State.WAITING;
         calls.begin(carriesOver);
-        pattern = "";
         untimed &= carriesOver;
         doubted = false;
         passedTicket = false;
@@ -258,7 +256,6 @@ final class Conversation implements Turn {
         turnsAtGap = turns;
         inTransaction = false;
         calls.begin(false);
-        pattern = "";
         afterGap = inTheNextData;
         if (recogniser != null) {
             recogniser.onGap();
@@ -342,7 +339,11 @@ final class Conversation implements Turn {
             // A server may close an idle connection at any time, and its clients then send the request again.
             boolean wasIdle = crossed && (turns > 0 || turnsAtGap >= 0);
             if (!wasIdle && !(waited < WireLimits.GOODBYE && (!byServer || mayBeGoodbye(reset)))) {
-                fail(byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED, "");
+                CallFailures.Kind kind = byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED;
+                fail(kind, "");
+                if (calls.open() > 0) {
+                    row().addFailures(kind, "", "", "", calls.open()); // the rest of a pipeline
+                }
                 row().latency().add(Math.max(0, waited), 1);
                 waitClock.add(row(), askedMicros, micros);
             } else if (!byServer && !reset) {
@@ -356,7 +357,7 @@ final class Conversation implements Turn {
     private boolean mayStillListen() {
         return isPending()
                 && !saidGoodbye
-                && calls.failures() == 0
+                && (calls.failures() == 0 || unfinished)
                 && (recogniser == null || !recogniser.isInHandshake());
     }
 
@@ -531,6 +532,13 @@ final class Conversation implements Turn {
 
     @Override
     public void addCall(String operation) {
+        if (state == State.IDLE) {
+            // Its request was not seen, and its reply comes after the turn has been counted.
+            begin(nowMicros, false);
+            state = State.ANSWERED;
+            answeredMicros = nowMicros;
+            untimed = true;
+        }
         calls.add(operation, true);
     }
 
@@ -555,15 +563,14 @@ final class Conversation implements Turn {
     public void setRoute(String method, Segment data, int pathStart, int pathEnd) {
         String folded = connection.patterns().of(method, data, pathStart, pathEnd);
         String route = connection.route(folded, false, nowMicros);
-        pattern = route.equals(folded) ? "" : folded;
-        calls.setOperation(route);
+        calls.setRoute(route, route.equals(folded) ? "" : folded);
     }
 
     @Override
     public void confirmRoute() {
+        String pattern = calls.takePattern();
         if (!pattern.isEmpty()) {
             calls.setOperation(connection.route(pattern, true, nowMicros));
-            pattern = "";
         }
     }
 

@@ -6,6 +6,10 @@ import java.util.Arrays;
 /** The requests of one turn, in the order in which they are answered. Each is a call, or a step that counts only if it fails. */
 final class TurnCalls {
     private String[] operations = {""};
+
+    /** For each, the pattern of its path if that is no route yet, or else empty. */
+    private String[] patterns = {""};
+
     private int size = 1;
     private int requests = 1;
     private int ended;
@@ -29,10 +33,12 @@ final class TurnCalls {
         if (keepsOpen && ended < size) {
             size -= ended;
             System.arraycopy(operations, ended, operations, 0, size);
+            System.arraycopy(patterns, ended, patterns, 0, size);
             succeeding >>>= ended;
         } else {
             size = 1;
             operations[0] = keepsOpen ? unlistedOperation : "";
+            patterns[0] = "";
             succeeding = 1;
             unlisted -= keepsOpen ? 1 : 0;
         }
@@ -66,9 +72,29 @@ final class TurnCalls {
         }
         if (size == operations.length) {
             operations = Arrays.copyOf(operations, 2 * size);
+            patterns = Arrays.copyOf(patterns, 2 * size);
         }
         succeeding |= (isCall ? 1 : 0) << size;
+        patterns[size] = "";
         operations[size++] = operation;
+    }
+
+    /** Names the latest request, if it has a place in the list. */
+    void setRoute(String route, String pattern) {
+        if (requests == size) {
+            operations[size - 1] = route;
+            patterns[size - 1] = pattern;
+        }
+    }
+
+    /** Gives the pattern of the request that is being answered only once. */
+    String takePattern() {
+        if (isAtUnlisted()) {
+            return "";
+        }
+        String pattern = patterns[present()];
+        patterns[present()] = "";
+        return pattern;
     }
 
     /** Whether the requests were added one by one. */

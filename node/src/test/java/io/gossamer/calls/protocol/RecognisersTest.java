@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.calls.wire.Flow;
 import io.gossamer.calls.wire.Network;
 import io.gossamer.proto.CallCounts;
+import io.gossamer.topology.CallTotals;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -133,6 +134,81 @@ class RecognisersTest {
         flow.ask("PUT /file HTTP/1.1\r\n\r\n").reply("HTTP/1.1 413 \r\n\r\n").ask("more of the file");
 
         assertCounts("{GET /*=1}", "1 REJECTED 413 PUT /*");
+    }
+
+    private static String sized(int status, String body) {
+        return "HTTP/1.1 " + status + " X\r\nContent-Length: " + body.length() + "\r\n\r\n" + body;
+    }
+
+    @Test
+    void eachPipelinedRequestIsACallWithItsOwnRoute() {
+        for (int i = 0; i < 5; i++) {
+            flow.ask(get("/cart") + get("/orders") + get("/users"))
+                    .reply(sized(200, "ok") + sized(500, "no") + sized(200, "ok"));
+            flow.ask(get("/orders")).ask(get("/cart")).reply(sized(500, "no")).reply(sized(200, "ok"));
+        }
+
+        assertCounts("{GET /*=8, GET /cart=6, GET /users=1}", "10 ERROR 500 GET /*");
+        assertThat(network.counts().getUnknown()).isZero();
+    }
+
+    @Test
+    void aPipelineIsFollowedThroughBodiesChunksAndRepliesWithoutABody() {
+        String post = "POST / HTTP/1.1\r\nContent-Length: " + get("/").length() + "\r\n\r\n";
+        flow.ask(post).ask(get("/") + "HEAD / HTTP/1.1\r\n\r\n" + get("/") + get("/"));
+        flow.reply("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n2\r\nok\r\n");
+        flow.ask("DELETE / HTTP/1.1\r\n\r\n");
+        flow.reply("0\r\n\r\nHTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nHTTP/1.1 304 \r\n\r\n" + sized(404, OK));
+        flow.reply(sized(503, ""));
+
+        assertCounts("{GET /*=1, HEAD /*=1, POST /*=1}", "1 REJECTED 404 GET /*", "1 ERROR 503 DELETE /*");
+    }
+
+    @Test
+    void aPipelinedRequestWaitsAndFailsByItself() {
+        flow.ask(get("/") + "PUT / HTTP/1.1\r\n\r\n").reply(sized(200, "ok"));
+        assertThat(network.counts().getWaiting(0).getOperation()).isEqualTo("PUT /*");
+
+        flow.clientCloses();
+        network.flow().open().ask(get("/").repeat(3)).after(100).serverResets();
+        assertCounts("{GET /*=1}", "1 ABANDONED PUT /*", "1 DROPPED GET /*", "2 DROPPED");
+    }
+
+    @Test
+    void aPipelineBeyondTheCapturedBytesIsUnknownUntilItsPortIsCapturedWhole() {
+        network.withFilter();
+        String large = "GET / HTTP/1.1\r\nCookie: " + "x".repeat(900) + "\r\n\r\n";
+        for (int i = 0; i < 3; i++) {
+            flow.ask(large + large).reply(sized(200, "x".repeat(900)) + sized(500, "no"));
+        }
+
+        assertCounts("{GET /*=3}", "2 ERROR 500 GET /*");
+        assertThat(network.counts().getUnknown()).isOne();
+    }
+
+    @Test
+    void aLateReplyToAnUnseenRequestCounts() {
+        flow.ask("GET / HTTP/1.1\r\nCookie: " + "x".repeat(900) + "\r\n\r\n" + get("/")).reply(sized(200, "ok"));
+        network.window();
+        flow.reply(sized(200, "ok"));
+
+        assertThat(network.counts().getSucceeded()).isEqualTo(2);
+    }
+
+    /** The segments may end anywhere. */
+    @ParameterizedTest
+    @CsvSource({"61", "100", "1448", "60000"})
+    void noFailureInALongHttpPipelineIsASuccess(int segmentBytes) {
+        network.withFilter();
+        flow.ask(get("/").repeat(2)).reply(sized(404, "x".repeat(900)).repeat(2));
+        send(flow::ask, get("/").repeat(200), segmentBytes);
+        send(flow::reply, (sized(200, "ok") + sized(500, "no")).repeat(100), segmentBytes);
+
+        CallCounts counts = network.counts();
+        assertThat(counts.getSucceeded()).isBetween(segmentBytes == 60_000 ? 100 : 0, 100);
+        assertThat(counts.getSucceeded() + counts.getUnknown() + CallTotals.failed(counts))
+                .isEqualTo(202);
+        assertThat(counts.hasWaits()).isFalse();
     }
 
     @Test
