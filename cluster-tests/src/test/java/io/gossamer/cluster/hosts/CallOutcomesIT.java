@@ -35,6 +35,7 @@ class CallOutcomesIT {
                     listen 80 fastopen=16; listen 443 ssl http2; listen 444 ssl proxy_protocol;
                     location = /ok { return 200 ok; }
                     location = /fail { return 503; }
+                    location = /limited { limit_rate 1m; alias /run/host/large; }
                     location ~ php$ { include /etc/nginx/fastcgi.conf; fastcgi_pass 127.0.0.1:9000; fastcgi_buffering off; }
                 }
             }
@@ -120,6 +121,38 @@ class CallOutcomesIT {
                                 print({pq.ExecStatus.TUPLES_OK: 'ok', pq.ExecStatus.FATAL_ERROR: 'failed'}.get(result.status))
                     END
                     """, "REJECTED 22012");
+        }
+    }
+
+    @Test
+    void aPauseWithinAReplyIsAWaitUnlessItIsTheReadersOrADownloads() throws IOException {
+        try (ObservedClients clients = new ObservedClients("psql", "nginx", "curl")) {
+            clients.sh(POSTGRESQL + NGINX);
+            clients.host.startObserver("");
+            String stall = "psql -h 127.0.0.1 -o /dev/null -c \"select repeat('x', %d) union all select pg_sleep(%s)::text\"";
+            for (int bytes : List.of(20_000, 1_000_000)) {
+                Run paused = agree(clients, 5432, "for i in 1 2 3 4 5; do try " + stall.formatted(bytes, "0.6") + "; done");
+                softly.assertThat(paused.counts(5432).getWaitedMicros()).isBetween(2_900_000L, 3_600_000L);
+                Run hung = agree(clients, 5432, "try timeout 6 " + stall.formatted(bytes, "60"), "ABANDONED");
+                softly.assertThat(hung.hasWaited(5432)).isTrue();
+                softly.assertThat(hung.counts(5432).getWaitedMicros()).isBetween(5_500_000L, 6_100_000L);
+            }
+
+            Run slow = agree(clients, 5432, """
+                    psql -h 127.0.0.1 -c "copy (select repeat('x', 1000) from generate_series(1, 20000)) to stdout" |
+                        (sleep 5; for i in 1 2 3 4 5; do head -c 1000000; sleep 0.4; done; cat) >/dev/null
+                    echo ok
+                    """);
+            softly.assertThat(slow.hasWaited(5432)).isFalse();
+            softly.assertThat(slow.counts(5432).getWaitedMicros()).isLessThan(500_000);
+
+            Run downloads = agree(clients, 80, """
+                    try curl -o /dev/null http://127.0.0.1/limited
+                    curl -s http://127.0.0.1/large | (sleep 8; cat >/dev/null)
+                    echo ok
+                    """);
+            softly.assertThat(downloads.hasWaited(80)).isFalse();
+            softly.assertThat(downloads.counts(80).getWaitedMicros()).isLessThan(300_000);
         }
     }
 

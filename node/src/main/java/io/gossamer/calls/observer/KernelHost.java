@@ -159,6 +159,19 @@ final class KernelHost implements Host, AutoCloseable {
     }
 
     @Override
+    public boolean hasReadAll(Endpoint local, Endpoint remote) {
+        return ++checks <= LOOKUPS_MAX
+                && check(local, remote).filter(socket -> socket.queued() == 0).isPresent();
+    }
+
+    /** The kernel gives a connection's unacknowledged bytes in the place of a listener's backlog. */
+    @Override
+    public boolean hasSentAll(Endpoint local, Endpoint remote) {
+        return ++checks <= LOOKUPS_MAX
+                && check(local, remote).filter(socket -> socket.backlog() == 0).isPresent();
+    }
+
+    @Override
     public long waitMillis(Endpoint client, Endpoint server) {
         return ++checks > LOOKUPS_MAX
                 ? -1

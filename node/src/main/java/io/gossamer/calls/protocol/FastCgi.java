@@ -140,7 +140,7 @@ final class FastCgi implements Recogniser {
         if (!data.isWhole() && data.ending() == Segment.Ending.UNKNOWN) {
             turn.doubtOutcome();
         }
-        turn.setUnfinished(awaitsEnd);
+        turn.setRest(awaitsEnd ? Turn.Rest.OPEN_BODY : Turn.Rest.NONE);
     }
 
     private void readHeaders(Segment data, int start, int end, Turn turn) {

@@ -229,7 +229,18 @@ final class Http implements Recogniser {
             hasMissedOutcomes |= !data.isWhole() && (replies.hasHadLongHeaders() || unanswered > 0);
             turn.doubtOutcome();
         }
-        turn.setUnfinished(pairsReplies() && (succeeding || unanswered > 0));
+        turn.setRest(rest());
+    }
+
+    private Turn.Rest rest() {
+        if (!pairsReplies() || !(succeeding || unanswered > 0)) {
+            return Turn.Rest.NONE;
+        }
+        return switch (replies.state()) {
+            case BYTES -> Turn.Rest.SIZED_BODY;
+            case CHUNKS -> Turn.Rest.OPEN_BODY;
+            default -> Turn.Rest.RESULT;
+        };
     }
 
     /** Returns the offset of the next reply. */

@@ -265,7 +265,7 @@ final class MySql implements Recogniser {
         } else if (!answers || uploads) {
             turn.keepWaiting();
         }
-        turn.setUnfinished(replies.isKnown() && reply != Reply.NONE);
+        turn.setRest(replies.isKnown() && reply != Reply.NONE ? Turn.Rest.RESULT : Turn.Rest.NONE);
     }
 
     /** Returns whether it is more than a report of progress. */

@@ -245,7 +245,8 @@ final class Postgres implements Recogniser {
         if ((copying || !answers) && replies.isKnown()) {
             turn.keepWaiting();
         }
-        turn.setUnfinished(replies.isKnown() && turn.hasListedCalls() && turn.hasOpenCall() && !failed);
+        boolean more = replies.isKnown() && turn.hasListedCalls() && turn.hasOpenCall() && !failed;
+        turn.setRest(more ? Turn.Rest.RESULT : Turn.Rest.NONE);
     }
 
     /** Where the boundaries are not known, the offset of the tag or the error with which the segment ends an answer, or -1. */

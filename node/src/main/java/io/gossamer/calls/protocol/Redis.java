@@ -197,8 +197,8 @@ final class Redis implements Recogniser {
             }
             turn.doubtOutcome();
         }
-        turn.setUnfinished(
-                replies.isKnown() && !inPush && (elements > 0 || replies.isInMessage() || turn.hasOpenCall()));
+        boolean more = replies.isKnown() && !inPush && (elements > 0 || replies.isInMessage() || turn.hasOpenCall());
+        turn.setRest(more ? Turn.Rest.RESULT : Turn.Rest.NONE);
         if (startsStream && (inPush || (answers && !turn.hasOpenCall()))) {
             startsStream = false;
             if (!failed) {

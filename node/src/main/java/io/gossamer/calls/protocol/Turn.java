@@ -9,6 +9,17 @@ import java.util.function.Supplier;
  * A new connection begins with a turn that is no call, in which the server may greet.
  */
 public interface Turn {
+    /** What is still to come of an answer. */
+    enum Rest {
+        NONE,
+        /** The server sends it as fast as it can, as with rows or with the next reply of a pipeline. */
+        RESULT,
+        /** The rest of a body with a stated length, which may be a download. */
+        SIZED_BODY,
+        /** The rest of a body without one, which may also be a stream. */
+        OPEN_BODY
+    }
+
     /** Whether the client's data that is being read begins the turn. */
     boolean isNew();
 
@@ -64,8 +75,8 @@ public interface Turn {
     /** A part of the answer could not be read. The calls that have neither failed nor been ended by the end of the turn are unknown. */
     void doubtOutcome();
 
-    /** Whether the server has promised more of the answer. Until that has come, a call can still fail, and is no success. */
-    void setUnfinished(boolean unfinished);
+    /** What the server has promised of the answer. Until that has come, a call can still fail, and is no success. */
+    void setRest(Rest rest);
 
     /**
      * The call that is being answered has failed. This also counts for a turn that is no call, and after the turn has been counted.

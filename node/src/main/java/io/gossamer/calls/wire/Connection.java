@@ -52,6 +52,11 @@ final class Connection {
     /** The length of the data that came with the SYN, by TCP Fast Open. */
     private int synBytes;
 
+    /** Of the client's windows. It is 0 unless both SYNs have been seen. */
+    private int windowScale;
+
+    private int offeredWindowScale;
+
     /** A failed connect is counted a moment later, unless the client has turned to the server's other address at this time. */
     private CallFailures.@Nullable Kind connectFailure;
 
@@ -77,6 +82,7 @@ final class Connection {
         server = fromClient ? packet.destination() : packet.source();
         state = isNew ? State.CONNECTING : State.OPEN;
         synSequence = packet.sequence;
+        offeredWindowScale = isNew ? Math.max(0, packet.windowScale()) : 0;
         clientNext = isNew ? packet.sequence + 1 : fromClient ? packet.sequence : packet.acknowledged;
         serverNext = fromClient ? packet.acknowledged : packet.sequence;
         requestStart = clientNext;
@@ -149,6 +155,7 @@ final class Connection {
             failToConnect(CallFailures.Kind.REFUSED, packet.micros);
         } else if (answer && packet.has(Packet.SYN)) {
             serverNext = packet.sequence + 1;
+            windowScale = packet.windowScale() < 0 ? 0 : offeredWindowScale;
             open(packet.micros);
             if (synBytes == 0) {
                 conversation.open(packet.micros);
@@ -374,6 +381,19 @@ final class Connection {
 
     boolean isHeld() {
         return hasLocalClient() && table.host.isHeld(client, server);
+    }
+
+    /** At least so many bytes may follow a packet of the client without its reading any. */
+    long receiveWindow(Packet packet) {
+        return (long) packet.window() << windowScale;
+    }
+
+    /** Whether the kernel knows that the client is not behind in reading. */
+    boolean isDrained() {
+        if (hasLocalClient()) {
+            return table.host.hasReadAll(client, server);
+        }
+        return table.host.hasAddress(server.address()) && table.host.hasSentAll(server, client);
     }
 
     Servers.Server server() {

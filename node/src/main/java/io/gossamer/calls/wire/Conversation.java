@@ -39,6 +39,7 @@ final class Conversation implements Turn {
     private @Nullable StreamCalls streams;
     private @Nullable OpenRequests requests;
     private final WaitClock waitClock = new WaitClock();
+    private final ReplyPauses pauses;
     private String protocol = "";
     private State state = State.IDLE;
     private boolean clientSpoke;
@@ -75,7 +76,7 @@ final class Conversation implements Turn {
     private boolean passedTicket;
     private int ticketBytes;
     private boolean outcomeUnseen;
-    private boolean unfinished;
+    private Rest rest = Rest.NONE;
     private boolean unsure;
     private boolean noReply;
     private boolean saidGoodbye;
@@ -84,7 +85,6 @@ final class Conversation implements Turn {
     private long messageMicros;
     private long answeredMicros;
     private long repliedMicros;
-    private long repliedBytes;
 
     // The data that is being read.
     private boolean begins;
@@ -93,6 +93,7 @@ final class Conversation implements Turn {
 
     Conversation(Connection connection) {
         this.connection = connection;
+        pauses = new ReplyPauses(connection);
     }
 
     /** The connection has just opened. */
@@ -157,9 +158,13 @@ final class Conversation implements Turn {
                     && calls.hasOpen()
                     && calls.isListed();
             acceptAnswer();
+            if (carriesOver && rest == Rest.RESULT && !untimed && pauses.hasRoom()) {
+                addPause();
+            }
             finish(carriesOver);
             begin(nowMicros, carriesOver);
         }
+        pauses.onRequest(packet);
         clientSpoke = true;
         clientSpokeLast = true;
         afterGap = false;
@@ -207,7 +212,10 @@ final class Conversation implements Turn {
         }
         Recogniser reader = recogniser(data, false, !serverSpoke);
         repliedMicros = nowMicros;
-        repliedBytes = (justAnswered ? 0 : repliedBytes) + packet.length;
+        if (isUnfinished() && !untimed) {
+            endPause(pauses.wasServers(packet));
+        }
+        pauses.onReply(packet, justAnswered);
         serverSpoke = true;
         clientSpokeLast = false;
         afterGap = false;
@@ -220,6 +228,25 @@ final class Conversation implements Turn {
         if (greets && calls.failures() == 0) {
             connection.noteGreeting(true);
         }
+    }
+
+    /** The reply goes on or breaks off. */
+    private void endPause(boolean wasServers) {
+        if (wasServers && rest == Rest.RESULT) {
+            addPause();
+            return;
+        }
+        waitClock.add(row(), askedMicros, answeredMicros);
+        long uncounted = waitClock.skip(pauses.sinceMicros(), nowMicros);
+        if (wasServers) {
+            pauses.hold(nowMicros, uncounted);
+        }
+    }
+
+    private void addPause() {
+        CallTotals row = row();
+        waitClock.add(row, askedMicros, answeredMicros);
+        waitClock.add(row, pauses.sinceMicros(), nowMicros);
     }
 
     private @Nullable Recogniser recogniser(Segment data, boolean fromClient, boolean first) {
@@ -316,7 +343,7 @@ final class Conversation implements Turn {
             acceptAnswer();
         }
         if (!byServer && !reset && mayStillListen()) {
-            halfClose = new HalfClose(micros, unfinished ? isStalled() : waited >= WireLimits.GOODBYE);
+            halfClose = new HalfClose(micros, isUnfinished() ? isStalled() : waited >= WireLimits.GOODBYE);
             return;
         }
         if (recogniser != null && recogniser.isInHandshake() && !(state == State.WAITING && !byServer)) {
@@ -330,7 +357,12 @@ final class Conversation implements Turn {
             } else if (!byServer && connection.expectsGreeting() && waited >= WireLimits.GOODBYE) {
                 fail(CallFailures.Kind.ABANDONED, "");
             }
-        } else if (unfinished && (byServer || isStalled())) {
+        } else if (isUnfinished() && (byServer || isStalled())) {
+            if (isStalled()) {
+                addPause();
+            } else if (!untimed) {
+                endPause(pauses.hasRoom());
+            }
             answeredMicros = micros;
             fail(
                     byServer ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED,
@@ -357,12 +389,12 @@ final class Conversation implements Turn {
     private boolean mayStillListen() {
         return isPending()
                 && !saidGoodbye
-                && (calls.failures() == 0 || unfinished)
+                && (calls.failures() == 0 || isUnfinished())
                 && (recogniser == null || !recogniser.isInHandshake());
     }
 
     private boolean isPending() {
-        return unfinished || awaitsAnswer();
+        return isUnfinished() || awaitsAnswer();
     }
 
     /** A further FIN or a reset has come. */
@@ -385,7 +417,7 @@ final class Conversation implements Turn {
             outcomeUnseen = true;
             fail(
                     dropped ? CallFailures.Kind.DROPPED : CallFailures.Kind.ABANDONED,
-                    dropped && unfinished ? CallTotals.CUT_OFF : "");
+                    dropped && isUnfinished() ? CallTotals.CUT_OFF : "");
             turns--; // it has had no answer
         } else if (awaitsAnswer() && !isOpaque() && calls.open() > 0) {
             row().addUnknown(calls.open());
@@ -416,12 +448,12 @@ final class Conversation implements Turn {
         return true;
     }
 
-    /** Whether the rest of an answer is overdue. After more than a receive buffer holds, it may be the client that has stopped reading. */
+    private boolean isUnfinished() {
+        return rest != Rest.NONE;
+    }
+
     private boolean isStalled() {
-        return unfinished
-                && !untimed
-                && repliedBytes < WireLimits.BUFFERED_BYTES
-                && nowMicros - repliedMicros >= WireLimits.SHORT_LIFE;
+        return !untimed && pauses.isStalled(rest, nowMicros);
     }
 
     /** Whether the client's last words may have asked the server to close. After a gap, it may have closed already. */
@@ -449,7 +481,7 @@ final class Conversation implements Turn {
             long micros = Math.max(0, answeredMicros - askedMicros);
             turns++;
             waitedMicros += micros;
-            boolean unseen = outcomeUnseen || unfinished || (doubted && mayBeTicket());
+            boolean unseen = outcomeUnseen || isUnfinished() || (doubted && mayBeTicket());
             int unknown = unseen && !keepsOpenCalls ? calls.open() : 0;
             row.addUnknown(unknown);
             int ended = calls.addSuccessesTo(row, keepsOpenCalls || unseen) + calls.failures() + unknown;
@@ -460,7 +492,7 @@ final class Conversation implements Turn {
         }
         state = State.IDLE;
         doubted = false;
-        unfinished = false;
+        rest = Rest.NONE;
     }
 
     private boolean mayBeTicket() {
@@ -473,7 +505,7 @@ final class Conversation implements Turn {
     boolean endWindow(long micros, boolean resending) {
         nowMicros = micros;
         long quietMicros = micros - (outcomeUnseen ? repliedMicros : answeredMicros);
-        if (state == State.ANSWERED && !doubted && !unfinished && quietMicros >= WireLimits.PAUSE) {
+        if (state == State.ANSWERED && !doubted && !isUnfinished() && quietMicros >= WireLimits.PAUSE) {
             finish(false);
         }
         capturesWhole = false;
@@ -488,9 +520,12 @@ final class Conversation implements Turn {
             waitClock.add(row, beganMicros, micros);
             numbers.setUnacknowledged(numbers.getUnacknowledged() + (resending ? 1 : 0));
         }
+        if (isUnfinished() && !untimed && !unsure) {
+            pauses.endWindow(rest, micros);
+        }
         if (isStalled() && !unsure) {
             row.addWait(calls.operation(), micros - repliedMicros);
-            waitClock.add(row, askedMicros, micros);
+            addPause();
         }
         boolean blocked = waits && micros - beganMicros >= LASTING_MICROS;
         if (inTransaction && !unsure && !blocked && micros - transactionMicros >= LASTING_MICROS) {
@@ -616,8 +651,11 @@ final class Conversation implements Turn {
     }
 
     @Override
-    public void setUnfinished(boolean more) {
-        unfinished = more && state == State.ANSWERED && !stream;
+    public void setRest(Rest more) {
+        if (isUnfinished() && more == Rest.NONE) {
+            row().addWaited(pauses.takeHeldMicros());
+        }
+        rest = state == State.ANSWERED && !stream ? more : Rest.NONE;
     }
 
     @Override
@@ -655,7 +693,7 @@ final class Conversation implements Turn {
     @Override
     public void becomeStream() {
         stream = true;
-        unfinished = false;
+        rest = Rest.NONE;
     }
 
     @Override

@@ -21,6 +21,12 @@ public interface Host {
     /** Whether a program still has the client's socket, as after it has closed only its own direction. */
     boolean isHeld(Endpoint client, Endpoint server);
 
+    /** Whether the socket exists, and its program has read all that it has received. */
+    boolean hasReadAll(Endpoint local, Endpoint remote);
+
+    /** Whether the socket exists, and its peer has taken all that its program has written. */
+    boolean hasSentAll(Endpoint local, Endpoint remote);
+
     /** For how long the client has received nothing since it last sent. It is 0 if it has, and negative if that is not known. */
     long waitMillis(Endpoint client, Endpoint server);
 

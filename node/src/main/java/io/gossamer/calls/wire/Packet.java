@@ -18,6 +18,10 @@ public final class Packet {
     private static final int IPV6_HEADER = 40;
     private static final int TCP_HEADER = 20;
     private static final int SHORT_HEADER = 8;
+    private static final int NO_OPTION = 1;
+    private static final int WINDOW_SCALE = 3;
+    private static final int WINDOW_SCALE_MAX = 14;
+    private static final int TIMESTAMPS = 8;
     private static final long MAPPED = 0xffff_0000_0000L;
 
     enum Kind {
@@ -53,6 +57,7 @@ public final class Packet {
     private int protocol;
     private int end;
     private int dataOffset;
+    private int headerOffset;
 
     /**
      * Returns false for anything but a whole header of TCP, UDP or an unreachable destination.
@@ -73,6 +78,7 @@ public final class Packet {
             return readUnreachable(at);
         }
         readPorts(at);
+        headerOffset = at;
         kind = protocol == TCP ? Kind.TCP : Kind.UDP;
         acknowledged = (int) all.u32(at + 8);
         flags = all.u8(at + 13);
@@ -129,6 +135,42 @@ public final class Packet {
 
     boolean has(int flag) {
         return (flags & flag) != 0;
+    }
+
+    /** Before scaling. A recogniser may overwrite this and the options. */
+    int window() {
+        return all.u16(headerOffset + 14);
+    }
+
+    /** The power of two by which a SYN's sender scales its windows, or -1. */
+    int windowScale() {
+        int at = option(WINDOW_SCALE);
+        return at < 0 ? -1 : Math.min(WINDOW_SCALE_MAX, all.u8(at));
+    }
+
+    /** The sender's clock, or 0. */
+    int timestamp() {
+        int at = option(TIMESTAMPS);
+        return at < 0 ? 0 : (int) all.u32(at);
+    }
+
+    /** The latest timestamp that the sender has received, or 0. */
+    int echoedTimestamp() {
+        int at = option(TIMESTAMPS);
+        return at < 0 ? 0 : (int) all.u32(at + 4);
+    }
+
+    /** The offset of its value, or -1. */
+    private int option(int wanted) {
+        int limit = headerOffset + 4 * (all.u8(headerOffset + 12) >> 4);
+        for (int at = headerOffset + TCP_HEADER; at + 2 < limit; ) {
+            int type = all.u8(at);
+            if (type == wanted) {
+                return at + 2;
+            }
+            at += type <= NO_OPTION ? 1 : Math.max(2, all.u8(at + 1));
+        }
+        return -1;
     }
 
     Segment data(boolean startsBurst) {

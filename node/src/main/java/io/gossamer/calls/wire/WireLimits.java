@@ -97,6 +97,12 @@ public final class WireLimits {
     /** Hardly any client has a smaller receive buffer. */
     static final int BUFFERED_BYTES = 16_384;
 
+    /** A shorter gap in the body of a reply is no pause. */
+    static final long BODY_PAUSE = 50_000;
+
+    /** A server that limits the rate of a download pauses for less than this. */
+    static final long DOWNLOAD_STALL = 5_000_000;
+
     /** A side that has been quiet for this long has finished speaking. */
     static final long PAUSE = 200_000;
 

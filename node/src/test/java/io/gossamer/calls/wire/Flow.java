@@ -25,6 +25,9 @@ public final class Flow {
     int clientNext;
     int serverNext;
 
+    /** The client's latest timestamp, which the server echoes. It is 0 if the connection has no options. */
+    private int timestamp;
+
     Flow(Network network, Endpoint client, Endpoint server, int sequence) {
         this.network = network;
         hops.add(new Hop(client, server));
@@ -55,15 +58,33 @@ public final class Flow {
         int missing = length - data.length();
         for (int i = 0; i < hops.size(); i++) {
             Hop hop = hops.get(fromClient ? i : hops.size() - 1 - i);
-            network.send(
-                    fromClient
-                            ? packet(hop.client(), hop.server(), flags, clientNext, serverNext, data, missing)
-                            : packet(hop.server(), hop.client(), flags, serverNext, clientNext, data, missing),
-                    missing);
+            byte[] packet = fromClient
+                    ? packet(hop.client(), hop.server(), flags, clientNext, serverNext, data, missing)
+                    : packet(hop.server(), hop.client(), flags, serverNext, clientNext, data, missing);
+            if (timestamp != 0) {
+                timestamp = fromClient ? network.millis() : timestamp;
+                int options = packet.length - data.length() - 12;
+                ByteBuffer.wrap(packet)
+                        .putShort(options - 6, (short) 512)
+                        .putInt(options, (flags & Packet.SYN) == 0 ? 0x0101_080a : 0x0103_0307)
+                        .putInt(options + (fromClient ? 4 : 8), timestamp);
+            }
+            network.send(packet, missing);
         }
         int used = length + ((flags & (Packet.SYN | Packet.FIN)) == 0 ? 0 : 1);
         clientNext += fromClient ? used : 0;
         serverNext += fromClient ? 0 : used;
+        return this;
+    }
+
+    /** From now on, its packets have timestamps, and windows of 64 KiB once they are scaled. */
+    Flow withOptions() {
+        return acknowledge();
+    }
+
+    /** The client sends a packet without data, which the filter drops. */
+    Flow acknowledge() {
+        timestamp = network.millis();
         return this;
     }
 

@@ -52,6 +52,16 @@ public final class Network {
         }
 
         @Override
+        public boolean hasReadAll(Endpoint local, Endpoint remote) {
+            return drained;
+        }
+
+        @Override
+        public boolean hasSentAll(Endpoint local, Endpoint remote) {
+            return drained;
+        }
+
+        @Override
         public long waitMillis(Endpoint client, Endpoint server) {
             return waitingSinceMicros == 0 ? 0 : (micros - waitingSinceMicros) / 1_000;
         }
@@ -65,6 +75,8 @@ public final class Network {
 
     /** What the kernel says of all sockets. */
     boolean holdsSockets;
+
+    boolean drained;
 
     private long waitingSinceMicros;
 
@@ -125,6 +137,10 @@ public final class Network {
 
     public void pass(long millis) {
         passMicros(1_000 * millis);
+    }
+
+    int millis() {
+        return (int) (micros / 1_000);
     }
 
     void passMicros(long more) {
