@@ -1,4 +1,5 @@
 import socket
+import struct
 import pylibmc
 from pymemcache import Client, MemcacheClientError, MemcacheServerError
 from tally import *
@@ -16,7 +17,8 @@ for client in [text, binary]:
     client.incr("number", 1)
     client.delete("number")
     saw(PACED, "GET", "ADD", "GET", "SET", "INCR", "DELETE")
-    for mistake in [lambda: client.incr(SECRET, 1), lambda: client.set("large", SECRET * 200_000)]:
+    # A client may connect anew after each.
+    for mistake in [lambda: client.incr(SECRET, 1), lambda: client.set("large", SECRET * 200_000)] * 4:
         try:
             mistake()
         except MemcacheClientError:
@@ -35,6 +37,11 @@ with socket.create_connection((PACED, 11211)) as meta:
     for command in [f"ms meta 6\r\n{SECRET}", "mg meta v", "mg none v", "md meta"]:
         meta.sendall(command.encode() + b"\r\n")
         saw(PACED, command[:2].upper(), times=int(meta.recv(100)[:2] in [b"HD", b"VA", b"EN"]))
+
+for opcode, key in [(0x55, b""), (0, b"k" * 300)]:
+    with socket.create_connection((PACED, 11211)) as raw:
+        raw.sendall(struct.pack("!BBH4xI12x", 0x80, opcode, len(key), len(key)) + key)
+        saw(PACED, f"REJECTED {raw.recv(100)[7]}")
 
 failed = Client((BURST, 11211), default_noreply=False).set_many({f"{SECRET}{number}": SECRET for number in range(1000)})
 saw(BURST, "calls", times=1000 - len(failed))

@@ -28,7 +28,11 @@ final class Memcached extends MessageRecogniser {
 
     static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
         if (!fromClient) {
-            return opening && data.has(0, "ERROR Too many open connections") ? new Memcached() : null;
+            // Many clients connect anew after an error, so the command that has failed may be the connection's first.
+            boolean error = data.has(0, "CLIENT_ERROR ")
+                    || data.has(0, "SERVER_ERROR ")
+                    || (opening && (data.has(0, "ERROR\r\n") || data.has(0, "ERROR Too many open connections")));
+            return error ? new Memcached() : null;
         }
         int end = Lines.end(data, 0);
         String command = command(data, 0);
@@ -36,6 +40,8 @@ final class Memcached extends MessageRecogniser {
         boolean found = switch (command) {
             case "GET", "GETS", "GAT", "GATS", "MG" ->
                 data.u8(command.length()) == ' ' && isText(data, 0, end < 0 ? data.captured() : end);
+            case "INCR", "DECR", "TOUCH" -> end > 0 && data.isDigit(Lines.skipFields(data, 0, end, 2));
+            case "MA", "MD" -> end > 0 && isText(data, 0, end);
             default -> end > 0 && valueBytes(command, data, 0, end) >= 0;
         };
         return found ? new Memcached() : null;

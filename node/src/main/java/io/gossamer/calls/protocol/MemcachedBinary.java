@@ -26,7 +26,10 @@ final class MemcachedBinary extends MessageRecogniser {
     private boolean readsQuietly;
 
     static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
-        return fromClient && size(data, 0, REQUEST) > 0 && data.u16(6) == 0 ? new MemcachedBinary() : null;
+        boolean found = fromClient
+                ? size(data, 0, REQUEST, true) > 0 && data.u16(6) == 0
+                : opening && size(data, 0, REPLY, false) == data.length() && isFailure(data.u16(6));
+        return found ? new MemcachedBinary() : null;
     }
 
     @Override
@@ -34,16 +37,15 @@ final class MemcachedBinary extends MessageRecogniser {
         return "memcached";
     }
 
-    private static int size(Segment data, int at, int magic) {
+    /** @param strict whether to refuse what the server would, where nothing else shows that a frame begins */
+    private static int size(Segment data, int at, int magic, boolean strict) {
         long body = data.u32(at + 8);
         int key = data.u16(at + 2);
         int extras = data.u8(at + 4);
         boolean valid = data.u8(at) == magic
                 && data.u32(at + 12) >= 0
-                && data.u8(at + 1) <= OPCODE_MAX
-                && key <= KEY_BYTES_MAX
-                && extras <= 20
-                && extras % 4 == 0
+                && (!strict
+                        || (data.u8(at + 1) <= OPCODE_MAX && key <= KEY_BYTES_MAX && extras <= 20 && extras % 4 == 0))
                 && data.u8(at + 5) == 0
                 && body >= key + extras
                 && body <= BODY_BYTES_MAX;
@@ -61,7 +63,7 @@ final class MemcachedBinary extends MessageRecogniser {
 
     @Override
     int readRequest(Segment data, int at, Requests requests) {
-        int size = size(data, at, REQUEST);
+        int size = size(data, at, REQUEST, isGuessed());
         String operation = size < 0 ? "quit" : operation(data, at);
         if (operation.equals("quiet")) {
             noteMessage();
@@ -81,20 +83,24 @@ final class MemcachedBinary extends MessageRecogniser {
 
     @Override
     int readReply(Segment data, int at, Requests requests) {
-        int size = size(data, at, REPLY);
+        int size = size(data, at, REPLY, isGuessed() && !data.isFirst());
         if (size < 0) {
             return UNREADABLE;
         }
         int status = data.u16(at + 6);
         String operation = operation(data, at);
-        // A key that is missing, exists or is not stored is an answer, as is the next step of a login.
-        if (status > 2 && status != 5 && status != 0x21) {
+        if (isFailure(status)) {
             CODES.fail(status, id(data, at), requests);
         } else if (requests.isOpen(id(data, at))
                 || !(operation.isEmpty() || operation.equals("STATS") || Character.isLowerCase(operation.charAt(0)))) {
             requests.succeed(id(data, at), operation.equals("NOOP") ? "GET" : operation);
         }
         return size;
+    }
+
+    /** A key that is missing, exists or is not stored is an answer, as is the next step of a login. */
+    private static boolean isFailure(int status) {
+        return status > 2 && status != 5 && status != 0x21;
     }
 
     @Override

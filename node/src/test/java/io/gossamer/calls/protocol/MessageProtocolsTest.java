@@ -168,6 +168,39 @@ class MessageProtocolsTest {
         assertThat(network.counts().hasWaits()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            incr a 1     | CLIENT_ERROR cannot increment or decrement non-numeric value | 1 REJECTED CLIENT_ERROR INCR: cannot increment or decrement non-numeric value
+            decr a x     | CLIENT_ERROR invalid numeric delta argument | 1 REJECTED CLIENT_ERROR: invalid numeric delta argument
+            delete a b c | CLIENT_ERROR bad command line format        | 1 REJECTED CLIENT_ERROR: bad command line format
+            fetch a      | ERROR                                       | 1 REJECTED ERROR
+            """)
+    void theFirstCommandOfAConnectionToMemcachedCanFail(String command, String reply, String failure) {
+        network.flow().open().ask(command + "\r\n").reply(reply + "\r\n").clientCloses();
+
+        CallCounts counts = network.counts();
+        assertThat(failures(counts)).containsExactly(failure);
+        assertThat(counts.getSucceeded()).isZero();
+    }
+
+    private static String memcached(int magic, int opcode, int status, String key) {
+        String length = "" + (char) (key.length() >> 8) + (char) (key.length() & 0xff);
+        return "" + (char) magic + (char) opcode + length + "\0\0\0" + (char) status + "\0\0" + length + "\0".repeat(12) + key;
+    }
+
+    @Test
+    void aBinaryCommandThatMemcachedCannotReadFails() {
+        Flow flow = network.flow().open();
+        for (int i = 0; i < 2; i++) {
+            flow.ask(memcached(0x80, 0x55, 0, "")).reply(memcached(0x81, 0x55, 0x81, ""));
+        }
+        network.flow().open().ask(memcached(0x80, 0, 0, "k".repeat(300))).reply(memcached(0x81, 0, 4, ""));
+
+        CallCounts counts = network.counts();
+        assertThat(failures(counts)).containsExactly("2 REJECTED 129: Unknown command", "1 REJECTED 4: Invalid arguments");
+        assertThat(counts.getSucceeded()).isZero();
+    }
+
     @Test
     void anotherProtocolWithTheSameCommandGoesBackToTurns() {
         Flow flow = network.flow().open();
