@@ -33,7 +33,7 @@ async def main():
     try:
         await client.request("nobody." + SECRET)
     except nats.errors.NoRespondersError:
-        saw(PACED, "ERROR 503", "in")
+        saw(PACED, "ERROR 503")
 
     stream = client.jetstream()
     await stream.add_stream(name=SECRET, subjects=["jobs"], max_msgs=2, discard="new")
@@ -43,7 +43,7 @@ async def main():
             await stream.publish("jobs", SECRET.encode())
             saw(PACED, "REQUEST", "in")
         except nats.js.errors.APIError as error:
-            saw(PACED, f"ERROR {error.err_code}", "in")
+            saw(PACED, f"ERROR {error.err_code}")
     try:
         await stream.stream_info("no" + SECRET)
     except nats.js.errors.APIError as error:

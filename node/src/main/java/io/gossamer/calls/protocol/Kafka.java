@@ -3,7 +3,7 @@ package io.gossamer.calls.protocol;
 import io.gossamer.calls.protocol.Requests.Role;
 import org.jspecify.annotations.Nullable;
 
-/** Follows the protocol of Kafka. A call is a Produce, a Fetch that brings records, or a commit. The messages are the records. */
+/** Follows the protocol of Kafka. A call is a Produce, a Fetch that brings records, or a commit. The messages are the records that it accepts or gives out. */
 final class Kafka extends MessageRecogniser {
     private static final ErrorCodes CODES = new ErrorCodes("""
             -1 UNKNOWN_SERVER_ERROR, 5 LEADER_NOT_AVAILABLE, 7 REQUEST_TIMED_OUT, 8 BROKER_NOT_AVAILABLE, 9 REPLICA_NOT_AVAILABLE,
@@ -48,6 +48,11 @@ final class Kafka extends MessageRecogniser {
 
     /** The Fetch whose reply is being read, or -1. */
     private int fetchId = -1;
+
+    /** The partitions of the reply that is being read, and those of them without an error. */
+    private int partitions;
+
+    private int acceptedPartitions;
 
     static @Nullable Recogniser detect(Segment data, boolean fromClient, boolean opening) {
         int size = requestSize(data, 0);
@@ -146,7 +151,7 @@ final class Kafka extends MessageRecogniser {
         } else {
             requests.ask(id, Role.CALL, "PRODUCE", 0, version);
         }
-        produced.begin(version, KafkaApi.PRODUCE.isFlexible(version), topics, size - header);
+        produced.begin(acks == 0 ? -1 : id, version, KafkaApi.PRODUCE.isFlexible(version), topics, size - header);
         return header;
     }
 
@@ -170,6 +175,9 @@ final class Kafka extends MessageRecogniser {
             return readFetch(version, id, at, (int) size, requests);
         }
         int status = status(api, version);
+        if (api == KafkaApi.PRODUCE && status != 0) {
+            requests.acceptMessages(id, acceptedPartitions, partitions);
+        }
         end(id, status == 0 && fields.isCut() ? UNREAD : status, api, requests);
         return (int) size;
     }
@@ -183,7 +191,7 @@ final class Kafka extends MessageRecogniser {
             return size;
         }
         fetchId = id;
-        fetched.begin(version, KafkaApi.FETCH.isFlexible(version), topics, size - header);
+        fetched.begin(-1, version, KafkaApi.FETCH.isFlexible(version), topics, size - header);
         endFetch(requests);
         return header;
     }
@@ -231,21 +239,30 @@ final class Kafka extends MessageRecogniser {
 
     /** @param bytes that follow each partition's status, before any description of its errors */
     private int partitionStatus(boolean topicIds, int bytes, boolean describesErrors) {
+        int error = 0;
+        partitions = 0;
+        acceptedPartitions = 0;
         for (int topics = fields.length(); topics > 0 && !fields.isCut(); topics--) {
             for (int left = fields.skipTopic(topicIds).length(); left > 0 && !fields.isCut(); left--) {
                 int status = fields.skip(4).int16();
-                if (status != 0 || (topics == 1 && left == 1)) {
-                    return status;
+                partitions += fields.isCut() ? 0 : 1;
+                acceptedPartitions += status != 0 || fields.isCut() ? 0 : 1;
+                error = error == 0 ? status : error;
+                if (topics == 1 && left == 1) {
+                    return error;
                 }
                 fields.skip(bytes);
-                if (describesErrors && fields.length() == 0) {
+                if (describesErrors) {
+                    for (int records = fields.length(); records > 0 && !fields.isCut(); records--) {
+                        fields.skip(4).skipString().skipTags();
+                    }
                     fields.skipString();
                 }
                 fields.skipTags();
             }
             fields.skipTags();
         }
-        return 0;
+        return error;
     }
 
     /** A producer whose topic does not exist gets no further than this. */

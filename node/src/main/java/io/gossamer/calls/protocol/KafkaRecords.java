@@ -24,6 +24,7 @@ final class KafkaRecords {
     private double recordsPerByte;
 
     // The present message.
+    private int offeredId;
     private int version;
     private boolean flexible;
     private int bytesLeft;
@@ -44,8 +45,12 @@ final class KafkaRecords {
         this.fetched = fetched;
     }
 
-    /** @param bytes of the message, after the number of its topics */
-    void begin(int apiVersion, boolean flexibleVersion, int topics, int bytes) {
+    /**
+     * @param acknowledgedId of a Produce whose reply will say whether its records count, or else -1
+     * @param bytes of the message, after the number of its topics
+     */
+    void begin(int acknowledgedId, int apiVersion, boolean flexibleVersion, int topics, int bytes) {
+        offeredId = acknowledgedId;
         version = apiVersion;
         flexible = flexibleVersion;
         topicsLeft = topics;
@@ -163,6 +168,8 @@ final class KafkaRecords {
         int count = (int) Math.min(records, Math.min(1 << 24, 64L * bytesLeft));
         if (fetched) {
             requests.addMessagesOut(count, estimated);
+        } else if (offeredId >= 0) {
+            requests.offerMessages(offeredId, count, estimated);
         } else {
             requests.addMessagesIn(count, estimated);
         }

@@ -123,11 +123,13 @@ final class Nats extends MessageRecogniser {
         boolean message = !(jetStream && data.has(subject, "$JS.API."));
         if (message) {
             noteMessage();
-            requests.addMessagesIn(1, false);
         }
         if (isInbox(data, answerTo)) {
-            requests.ask(hash(data, answerTo, end), Role.LAPSING_CALL, message ? REQUEST : "API");
+            long id = hash(data, answerTo, end);
+            requests.ask(id, Role.LAPSING_CALL, message ? REQUEST : "API");
+            requests.offerMessages(id, message ? 1 : 0, false);
         } else {
+            requests.addMessagesIn(message ? 1 : 0, false);
             requests.addOneWay(1);
         }
         return size;
@@ -205,6 +207,7 @@ final class Nats extends MessageRecogniser {
         } else if (jetStreamCode > 0) {
             JETSTREAM_CODES.fail(jetStreamCode, id, requests);
         } else if (data.contains("\nNats-Service-Error-Code:", headers, payload)) {
+            requests.acceptMessages(id, 1, 1);
             requests.fail(id, CallFailures.Kind.ERROR, "Nats-Service-Error", "");
         } else if (Math.min(end, payload + ERROR_OFFSET_MAX) > data.captured()) {
             requests.endUnread(id);

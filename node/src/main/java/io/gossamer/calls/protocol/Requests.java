@@ -77,6 +77,15 @@ public interface Requests {
     /** @param estimated whether they were not seen, and their number follows from their bytes */
     void addMessagesIn(int count, boolean estimated);
 
+    /**
+     * Like {@link #addMessagesIn}, for the messages of the latest request. They count when it ends, unless it has failed.
+     * If its reply was not read, they are an estimate.
+     */
+    void offerMessages(long id, int count, boolean estimated);
+
+    /** The broker has taken so many of the request's parts, whatever its outcome. Unless that is all, the count is an estimate. */
+    void acceptMessages(long id, int parts, int allParts);
+
     void addMessagesOut(int count, boolean estimated);
 
     /** Adds messages of the client that have no reply. They are no calls. */

@@ -23,6 +23,11 @@ final class OpenRequests implements Requests {
         int detail;
         long askedMicros;
 
+        /** Those that it offers to a broker, and how many of them are estimated. */
+        int messages;
+
+        int estimatedMessages;
+
         /** From when on its client waits. */
         long dueMicros;
 
@@ -86,6 +91,8 @@ final class OpenRequests implements Requests {
         request.dueMicros =
                 request.askedMicros + (patienceMillis <= 0 ? 0 : 1_000L * patienceMillis + WireLimits.SHORT_LIFE);
         request.doubted = false;
+        request.messages = 0;
+        request.estimatedMessages = 0;
         request.next = null;
         if (last == null) {
             first = request;
@@ -153,6 +160,7 @@ final class OpenRequests implements Requests {
         Request request = find(id);
         if (request != null) {
             CallTotals row = end(request);
+            countMessages(request, true);
             if (request.role != Role.STEP) {
                 row.addSuccesses(request.operation, 1);
             }
@@ -177,6 +185,7 @@ final class OpenRequests implements Requests {
         Request request = find(id);
         if (request != null) {
             end(request);
+            countMessages(request, false);
             addUnknown(request.role == Role.STEP ? 0 : 1);
         }
     }
@@ -209,6 +218,7 @@ final class OpenRequests implements Requests {
 
     /** Nothing shows what became of it. */
     private void lose(Request request) {
+        countMessages(request, request.role == Role.LAPSING_CALL);
         addUnknown(request.role == Role.CALL || request.role == Role.LAPSING_CALL ? 1 : 0);
         remove(request);
     }
@@ -242,6 +252,32 @@ final class OpenRequests implements Requests {
     @Override
     public void addMessagesIn(int count, boolean estimated) {
         conversation.row().addMessages(count, 0, estimated ? count : 0);
+    }
+
+    @Override
+    public void offerMessages(long id, int count, boolean estimated) {
+        if (last == null || last.id != id) {
+            addMessagesIn(count, true);
+        } else {
+            last.messages += count;
+            last.estimatedMessages += estimated ? count : 0;
+        }
+    }
+
+    @Override
+    public void acceptMessages(long id, int parts, int allParts) {
+        Request request = find(id);
+        if (request != null) {
+            request.messages = (int) ((long) request.messages * parts / allParts);
+            countMessages(request, parts == allParts);
+        }
+    }
+
+    private void countMessages(Request request, boolean sure) {
+        if (request.messages > 0) {
+            conversation.row().addMessages(request.messages, 0, sure ? request.estimatedMessages : request.messages);
+            request.messages = 0;
+        }
     }
 
     @Override

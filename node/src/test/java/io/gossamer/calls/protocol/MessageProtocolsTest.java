@@ -28,7 +28,7 @@ class MessageProtocolsTest {
             mqtt-publish     | 6  | 0    | {PUBLISH=4}                   | [1 REJECTED 135 PUBLISH: Not authorized]
             mqtt-consume     | 0  | 6    | {DELIVER=6, SUBSCRIBE=1}      | []
             mqtt-login       | 0  | 0    | {}                            | [1 REJECTED 5: Not authorized]
-            nats-request     | 10 | 2    | {API=2, DELIVER=2, REQUEST=5} | [1 ERROR 10077 REQUEST: stream store failed, 1 ERROR 503 REQUEST: No Responders, 1 REJECTED 10059 API: stream not found]
+            nats-request     | 8  | 2    | {API=2, DELIVER=2, REQUEST=5} | [1 ERROR 10077 REQUEST: stream store failed, 1 ERROR 503 REQUEST: No Responders, 1 REJECTED 10059 API: stream not found]
             nats-consume     | 0  | 6    | {DELIVER=6}                   | []
             nats-login       | 0  | 0    | {}                            | [1 REJECTED ERR: Authorization Violation]
             memcached-text   | 0  | 0    | {ADD=1, DELETE=1, GET=4, INCR=1, SET=3} | [1 REJECTED CLIENT_ERROR INCR: cannot increment or decrement non-numeric value]
@@ -36,7 +36,7 @@ class MessageProtocolsTest {
             memcached-meta   | 0  | 0    | {MD=1, MG=2, MS=1}            | []
             mongodb-commands | 0  | 0    | {AGGREGATE=1, CREATE=1, FIND=2, FINDANDMODIFY=1, GETMORE=1, INSERT=2, LISTCOLLECTIONS=1, UPDATE=1} | [1 ERROR 50 FIND: MaxTimeMSExpired, 1 REJECTED 11000 INSERT: DuplicateKey, 1 REJECTED 2 FIND: BadValue, 1 REJECTED 59: CommandNotFound]
             mongodb-tail     | 0  | 0    | {FIND=1, GETMORE=3}           | []
-            kafka-produce    | 47 | 0    | {PRODUCE=4}                   | [1 REJECTED 10 PRODUCE: MESSAGE_TOO_LARGE]
+            kafka-produce    | 46 | 0    | {PRODUCE=4}                   | [1 REJECTED 10 PRODUCE: MESSAGE_TOO_LARGE]
             kafka-group      | 0  | 0    | {OFFSET_COMMIT=1}             | []
             """)
     void countsWhatTheClientSaw(String name, int in, int out, String operations, String failures) {
@@ -80,6 +80,36 @@ class MessageProtocolsTest {
         assertThat(counts.getMessagesOut()).isCloseTo(5_000, withinPercentage(2));
         assertThat(counts.getMessagesEstimated()).isPositive();
         assertThat(counts.getOperationsMap()).containsEntry("FETCH", 1);
+    }
+
+    /** Of version 2, with a batch of ten records for each partition. */
+    private static String produce(int id, int partitions) {
+        String batch = "\0".repeat(11) + "\61\0\0\0\0\2" + "\0".repeat(43) + "\12";
+        String body = "\0\0\0\2\0\0\0" + (char) id + "\0\1c\0\1\0\0\0\0\0\0\0\1\0\1t\0\0\0" + (char) partitions
+                + ("\0\0\0\0\0\0\0\75" + batch).repeat(partitions);
+        return "\0\0\0" + (char) body.length() + body;
+    }
+
+    private static String produced(int id, int... statuses) {
+        StringBuilder body = new StringBuilder("\0\0\0" + (char) id + "\0\0\0\1\0\1t\0\0\0" + (char) statuses.length);
+        for (int status : statuses) {
+            body.append("\0".repeat(5)).append((char) status).append("\0".repeat(16));
+        }
+        return "\0\0\0" + (char) body.length() + body;
+    }
+
+    @Test
+    void onlyTheRecordsThatKafkaAcceptsGoIn() {
+        Flow flow = network.flow().open().ask(produce(1, 1)).ask(produce(2, 2));
+        assertThat(network.counts().getMessagesIn()).isZero();
+
+        flow.reply(produced(1, 10) + produced(2, 0, 0));
+        CallCounts counts = network.counts();
+        assertThat(List.of(counts.getMessagesIn(), counts.getMessagesEstimated())).containsExactly(20, 0);
+
+        flow.ask(produce(3, 3)).reply(produced(3, 0, 10, 0)).ask(produce(4, 1)).after(100).serverCloses();
+        counts = network.counts();
+        assertThat(List.of(counts.getMessagesIn(), counts.getMessagesEstimated())).containsExactly(40, 20);
     }
 
     @Test
