@@ -23,6 +23,9 @@ final class LocalParties {
     /** A new program is found within this time. Until then, its sockets may seem to be those of another program of its user. */
     private static final long SETTLED_MILLIS = 45_000;
 
+    /** A server has one usual caller if it has had no other for this long. */
+    private static final long UNSHARED_MILLIS = Duration.ofHours(1).toMillis();
+
     private static final int ENTRIES_MAX = 4_096;
     static final String UNOWNED = "port ";
 
@@ -30,7 +33,11 @@ final class LocalParties {
 
     private record Named(String program, long lastMillis) {}
 
+    /** @param sharedMillis when the server last had another caller on this host, or 0 */
+    private record UsualCaller(String program, long lastMillis, long sharedMillis) {}
+
     private final String node;
+    private final Map<Listener, UsualCaller> usualCallers = new HashMap<>();
     private final Map<Listener, Named> listeners = new LinkedHashMap<>();
     private final Map<String, Named> containers = new LinkedHashMap<>();
     private Set<String> hostAddresses = Set.of();
@@ -156,10 +163,40 @@ final class LocalParties {
         return Addresses.isLoopback(address) || hostAddresses.contains(address);
     }
 
+    /** Notes which programs call each server. The observer cannot do that for a job, because each run has a new control group. */
+    synchronized void addUsualCallers(CallReport report) {
+        long now = report.getAtMillis();
+        for (CallReport.Row row : report.getRowsList()) {
+            // The sockets of lookups are never known.
+            if (row.hasOwner() && row.getPort() != Product.DNS_PORT) {
+                usualCallers.merge(
+                        serverOf(row),
+                        new UsualCaller(programOf(row.getOwner(), row.getPort()), now, 0),
+                        (before, seen) -> new UsualCaller(
+                                seen.program(), now, before.program().equals(seen.program()) ? before.sharedMillis() : now));
+            }
+        }
+        usualCallers.values().removeIf(usual -> now - usual.lastMillis() > REMEMBERED_MILLIS
+                || (usualCallers.size() > ENTRIES_MAX && usual.lastMillis() < now));
+    }
+
+    private static Listener serverOf(CallReport.Row row) {
+        return new Listener(row.getServer(), row.getPort());
+    }
+
+    /** For a socket that was closed before it could be looked up. The platform's own calls are dropped, so it is never presumed. */
+    private String usualCallerOf(CallReport.Row row) {
+        UsualCaller usual = usualCallers.get(serverOf(row));
+        boolean sole = usual != null
+                && (usual.sharedMillis() == 0 || usual.lastMillis() - usual.sharedMillis() > UNSHARED_MILLIS);
+        return usual != null && sole && !WindowBuilder.PLATFORM.contains(usual.program()) ? usual.program() : "";
+    }
+
     /** Empty unless the client is on this host. */
-    synchronized Optional<CallParty> caller(String address, Optional<CallReport.Owner> owner, int serverPort) {
+    synchronized Optional<CallParty> caller(String address, CallReport.Row row) {
         if (isHosts(address)) {
-            String program = owner.map(each -> programOf(each, serverPort)).orElse("");
+            Optional<CallReport.Owner> owner = row.hasOwner() ? Optional.of(row.getOwner()) : Optional.empty();
+            String program = owner.map(each -> programOf(each, row.getPort())).orElseGet(() -> usualCallerOf(row));
             String user = owner.filter(each -> program.isEmpty())
                     .map(each -> users.get(creator(each)))
                     .orElse("");

@@ -14,7 +14,7 @@ import java.util.Set;
 /** Turns the observer's rows into pairs of named programs. For one thread. */
 final class WindowBuilder {
     /** Their calls are checks, or repeat those of others. */
-    private static final Set<String> PLATFORM =
+    static final Set<String> PLATFORM =
             Set.of(LocalCallers.DAEMON, "kubelet", "docker-proxy", "dockerd", "containerd", "rootlessport");
 
     /** From here on, Linux hands out ports to programs that ask for any. */
@@ -34,6 +34,7 @@ final class WindowBuilder {
 
     CallWindow build(CallReport report) {
         double share = Math.max(1e-3, Math.min(1, report.getWatchedShare()));
+        local.addUsualCallers(report);
         Map<Key, CallTotals> pairs = new LinkedHashMap<>();
         for (CallReport.Row row : report.getRowsList()) {
             keyOf(row).ifPresent(key -> {
@@ -60,8 +61,7 @@ final class WindowBuilder {
         String client = Addresses.canonical(row.getClient());
         String dialled = Addresses.canonical(row.getServer());
         String backend = Addresses.canonical(row.getBackend());
-        Optional<CallParty> localCaller =
-                local.caller(client, row.hasOwner() ? Optional.of(row.getOwner()) : Optional.empty(), row.getPort());
+        Optional<CallParty> localCaller = local.caller(client, row);
         Optional<CallParty> listener =
                 local.listener(backend, row.getBackendPort()).or(() -> local.listener(dialled, row.getPort()));
         Optional<CallParty> host = local.host(dialled);

@@ -122,6 +122,18 @@ class WindowBuilderTest {
     }
 
     @Test
+    void aSocketThatWasNotFoundBelongsToTheServersOnlyKnownCaller() {
+        CallReport.Row.Builder unowned = refused(row("127.0.0.1", "127.0.0.1", 81));
+        assertThat(pairs(unowned)).containsExactly("h1 > h1:81");
+        assertThat(pairs(unowned, unowned.clone().setOwner(WORKER))).containsExactly("worker > h1:81");
+        nowMillis += 600_000;
+        assertThat(pairs(unowned)).containsExactly("worker > h1:81");
+
+        pairs(unowned.clone().setOwner(DAEMON));
+        assertThat(pairs(unowned, unowned.clone().setOwner(WORKER))).containsExactly("h1 > h1:81", "worker > h1:81");
+    }
+
+    @Test
     void aShortConnectionBelongsToTheOnlyProgramThatIsKnownOfItsUser() {
         pairs(row("127.0.0.1", "127.0.0.1", 6379).setOwner(WORKER));
         assertThat(pairs(row("127.0.0.1", "127.0.0.1", 6379).setOwner(owner(1000, 0))))
