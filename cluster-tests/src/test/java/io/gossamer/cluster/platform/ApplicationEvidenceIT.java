@@ -198,6 +198,23 @@ class ApplicationEvidenceIT {
     }
 
     @Test
+    void aPortThatSystemdHoldsHasTheNameOfItsService() throws IOException {
+        boot("erlang-base");
+        host.sh("""
+                printf '[Socket]\\nListenStream=127.0.0.1:7007\\nAccept=yes\\n' >/etc/systemd/system/mirror.socket
+                printf '[Service]\\nExecStart=cat\\nStandardInput=socket\\n' >/etc/systemd/system/mirror@.service
+                systemctl stop epmd.service
+                systemctl start epmd.socket mirror.socket
+                """);
+        initialise();
+        host.await(60, "gossamer programs", "epmd", "mirror");
+        host.await(60, "epmd -names; echo a >/dev/tcp/127.0.0.1/7007; gossamer calls | tr -s ' '", " epmd ", " mirror ");
+        String pid = host.sh("systemctl show -P MainPID epmd");
+        host.await(60, "gossamer programs -o json | tr -d ' '", "\"pid\":" + pid);
+        assertThat(host.sh("gossamer programs")).doesNotContainPattern("(?m)^web-1 +(systemd|port \\d+) ");
+    }
+
+    @Test
     void aBrokersRandomPortAndAStartBeforeTheDaemonsAreNoEvidence() throws Exception {
         boot("nginx-light python3 uwsgi uwsgi-plugin-python3 rabbitmq-server");
         host.sh("""

@@ -4,6 +4,7 @@ import io.gossamer.core.os.ProcFiles;
 import io.gossamer.core.os.sockets.ProcSockets;
 import io.gossamer.core.os.sockets.TcpSocket;
 import io.gossamer.inventory.PublishedPort;
+import io.gossamer.text.Escape;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,11 @@ final class Discovery {
                     .toList();
         }
 
+        /** The name of the service for which systemd holds these listeners. */
+        Optional<String> activatedName() {
+            return network.activatedService(sockets.get(0)).map(unit -> Escape.line(KnownPrograms.ofUnit(unit)));
+        }
+
         int queued() {
             return sockets.stream().mapToInt(TcpSocket::queued).sum();
         }
@@ -85,10 +91,10 @@ final class Discovery {
     private int scans;
     private int fullScans;
 
-    Discovery(ProcFiles proc, ProcessTable table, TcpSocket.Source sockets) {
+    Discovery(ProcFiles proc, ProcessTable table, TcpSocket.Source sockets, SocketUnits socketUnits) {
         this.proc = proc;
         this.table = table;
-        host = new Network(sockets, false);
+        host = new Network(sockets, false, socketUnits);
     }
 
     /**
@@ -167,7 +173,7 @@ final class Discovery {
                             .map(Family::root)
                             .min(Comparator.comparingLong(root -> root.startTicks))
                             .orElseThrow();
-                    return new Container(oldest, new Network(new ProcSockets(proc.path(oldest.pid + "/net")), true));
+                    return new Container(oldest, new Network(new ProcSockets(proc.path(oldest.pid + "/net")), true, SocketUnits.NONE));
                 })
                 .families = inside);
     }

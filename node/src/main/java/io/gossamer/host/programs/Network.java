@@ -39,6 +39,11 @@ final class Network {
 
     private final TcpSocket.Source source;
     private final boolean ofContainer;
+    private final SocketUnits socketUnits;
+
+    /** By inode, the service for which systemd holds a listener. It is empty for other listeners that systemd was asked about. */
+    private final Map<Long, String> activated = new HashMap<>();
+
     private final Map<Long, Optional<ProcessEntry>> listenerOwners = new HashMap<>();
     private final Map<Long, List<ProcessEntry>> listenerCandidates = new HashMap<>();
     /** Of listeners that have outlived their owner. */
@@ -55,7 +60,8 @@ final class Network {
     private boolean attributed;
     private int connectionReads;
 
-    Network(TcpSocket.Source source, boolean ofContainer) {
+    Network(TcpSocket.Source source, boolean ofContainer, SocketUnits socketUnits) {
+        this.socketUnits = socketUnits;
         this.ofContainer = ofContainer;
         this.source = source;
     }
@@ -77,6 +83,7 @@ final class Network {
         listenerOwners.keySet().retainAll(inodes);
         listenerCandidates.keySet().retainAll(inodes);
         formerOwners.keySet().retainAll(inodes);
+        activated.keySet().retainAll(inodes);
         listenerOwners.forEach((inode, owner) ->
                 owner.filter(process -> process.gone).ifPresent(process -> formerOwners.put(inode, process)));
         listenerOwners.values().removeIf(owner -> owner.isPresent() && owner.get().gone);
@@ -106,6 +113,7 @@ final class Network {
         List<TcpSocket> open = listeners.stream()
                 .filter(socket -> !listenerOwners.containsKey(socket.inode())
                         || ((retry
+                                        || activatedService(socket).isPresent()
                                         || (socket.uid() == 0
                                                 && use(socket.localPort())
                                                         .acceptor
@@ -137,7 +145,28 @@ final class Network {
                             ? List.of()
                             : found.possible().stream().map(Family::root).toList());
         }
+        findActivated(open);
+        for (TcpSocket socket : open) {
+            activatedService(socket).ifPresent(service -> {
+                listenerOwners.put(socket.inode(), SocketOwners.mainOf(service, families).map(Family::root));
+                listenerCandidates.remove(socket.inode());
+            });
+        }
         attributed = true;
+    }
+
+    /** Asks systemd once about each listener of root that is its own or has no known owner. */
+    private void findActivated(List<TcpSocket> sockets) {
+        List<TcpSocket> unclear = sockets.stream()
+                .filter(socket -> socket.uid() == 0 && !activated.containsKey(socket.inode()))
+                .filter(socket -> owner(socket).filter(process -> process.pid != 1).isEmpty())
+                .toList();
+        Map<Integer, String> services = unclear.isEmpty() ? Map.of() : socketUnits.services();
+        unclear.forEach(socket -> activated.put(socket.inode(), services.getOrDefault(socket.localPort(), "")));
+    }
+
+    Optional<String> activatedService(TcpSocket listener) {
+        return Optional.ofNullable(activated.get(listener.inode())).filter(service -> !service.isEmpty());
     }
 
     /** While a store was starting, it may have been given the port of the program that started it. */

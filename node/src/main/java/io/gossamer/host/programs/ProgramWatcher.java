@@ -149,7 +149,7 @@ public final class ProgramWatcher implements AutoCloseable {
         }
         users = new UserNames(config.root());
         instances = new InstanceNames(dataDirectory, users::of);
-        discovery = new Discovery(proc, table, this::listSockets);
+        discovery = new Discovery(proc, table, this::listSockets, units.isPresent() ? Systemd::socketServices : SocketUnits.NONE);
         sampler = new SocketSampler(
                 table,
                 discovery,

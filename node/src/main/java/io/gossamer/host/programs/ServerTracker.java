@@ -265,7 +265,7 @@ final class ServerTracker {
         if (servers.containsKey(id)) {
             id += "#" + (family == null ? listening.sockets().get(0).inode() : family.root().pid);
         }
-        Server server = new Server(id, "port " + port);
+        Server server = new Server(id, listening.activatedName().orElse("port " + port));
         long ageMillis = (family == null ? listening.candidates() : List.of(family.root()))
                 .stream().mapToLong(table::ageMillis).min().orElse(0);
         server.listeningSinceNanos = scan.nanos() - (firstScan ? TimeUnit.MILLISECONDS.toNanos(ageMillis) : 0);

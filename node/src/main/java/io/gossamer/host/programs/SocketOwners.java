@@ -188,6 +188,14 @@ final class SocketOwners {
         return one ? Optional.of(newestFirst.get(newestFirst.size() - 1)) : Optional.empty();
     }
 
+    /** The oldest program of a service, if it runs. Until it has executed its own command, it has one in parentheses. */
+    static Optional<Family> mainOf(String service, List<Family> families) {
+        return families.stream()
+                .filter(family -> family.scope().unit().equals(service) && !family.scope().isSession())
+                .filter(family -> !KnownPrograms.isWrapper(family.command()) && !family.command().startsWith("("))
+                .min(Comparator.comparingLong(family -> family.root().startTicks));
+    }
+
     /** The only candidate for an outgoing connection, which needs no reading. */
     Optional<Family> soleCandidate(TcpSocket connection) {
         List<Family> all = candidates(connection);

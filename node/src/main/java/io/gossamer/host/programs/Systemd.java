@@ -18,9 +18,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Asks systemd about its units, without privileges. For one thread. */
 final class Systemd implements UnitTracker.Manager {
+    private static final Logger LOG = LoggerFactory.getLogger(Systemd.class);
+
     /** Has a link to the invocation id of each unit that runs. */
     private static final Path RUNNING = Path.of("/run/systemd/units");
 
@@ -70,10 +74,23 @@ final class Systemd implements UnitTracker.Manager {
         return units.isEmpty() ? List.of() : run(Stream.concat(Stream.of("--"), units.stream()));
     }
 
+    /** See {@link SocketUnits}. */
+    static Map<Integer, String> socketServices() {
+        try {
+            return SocketUnits.parse(systemctl(Stream.of("list-sockets", "--show-types", "--full", "--no-legend")));
+        } catch (IOException e) {
+            LOG.debug("Failed to list socket units, so their ports have no service's name", e);
+            return Map.of();
+        }
+    }
+
     private static List<UnitState> run(Stream<String> arguments) throws IOException {
-        Process show = new ProcessBuilder(
-                        Stream.concat(Stream.of("systemctl", "show", "--property=" + UnitState.PROPERTIES), arguments)
-                                .toList())
+        return UnitState.parse(
+                systemctl(Stream.concat(Stream.of("show", "--property=" + UnitState.PROPERTIES), arguments)));
+    }
+
+    private static String systemctl(Stream<String> arguments) throws IOException {
+        Process show = new ProcessBuilder(Stream.concat(Stream.of("systemctl"), arguments).toList())
                 .redirectErrorStream(true)
                 .start();
         CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)
@@ -86,7 +103,7 @@ final class Systemd implements UnitTracker.Manager {
                         .findFirst()
                         .orElse("systemctl did not answer"));
             }
-            return UnitState.parse(output);
+            return output;
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", stopping);

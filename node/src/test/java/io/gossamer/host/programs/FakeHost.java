@@ -38,6 +38,10 @@ final class FakeHost implements Exit.Source {
     private long seconds = 1_000;
     private long inode = 5_000;
     long socketCgroup;
+
+    /** What {@code systemctl list-sockets} prints. */
+    String socketUnits = "";
+
     boolean kubernetesDown;
     String bootAfterRestart = "boot";
 
@@ -69,7 +73,8 @@ final class FakeHost implements Exit.Source {
                 (states, each) -> sockets.values().stream()
                         .flatMap(List::stream)
                         .filter(socket -> (states & 1 << socket.state()) != 0)
-                        .forEach(each));
+                        .forEach(each),
+                () -> SocketUnits.parse(socketUnits));
         tracker = new ServerTracker(
                 "db-1",
                 table,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,30 @@ class SocketOwnersTest {
         host.pass(2);
 
         assertThat(host.names()).containsExactlyInAnyOrder("dovecot 143", "policyd 10023");
+    }
+
+    @Test
+    void aPortThatSystemdHoldsBelongsToItsService(@TempDir Path directory) throws IOException {
+        FakeHost host = new FakeHost(directory);
+        host.socketUnits = """
+                /run/a:80    Stream   other.socket  other.service
+                0.0.0.0:4369 Datagram other.socket  other.service
+                [::]:4369    Stream   mapper.socket port-mapper.service
+                [::]:79      Stream   finger.socket finger@0-10.0.0.1:79-10.0.0.2:40000.service
+                [::]:7       Stream   echo.socket
+                """;
+        host.process(1, "systemd", 0, "/init.scope");
+        List.of(4369, 79, 7).forEach(port -> host.listen(1, 0, port));
+        host.pass(2);
+        assertThat(host.names()).containsExactlyInAnyOrder("port-mapper 4369", "finger 79", "echo 7");
+
+        host.process(100, "epmd", 105, "/system.slice/port-mapper.service");
+        host.pass(400);
+        assertThat(host.names()).containsExactlyInAnyOrder("epmd 4369", "finger 79", "echo 7");
+
+        host.end(100, Exit.PLANNED);
+        assertThat(host.pass(200)).as("an idle service may end").isEmpty();
+        assertThat(host.names()).containsExactlyInAnyOrder("epmd 4369", "finger 79", "echo 7");
     }
 
     @Test
