@@ -28,7 +28,7 @@ for topic, partition, records, size in [(SECRET, 0, 1, 1), (SECRET, 1, 40, 1), (
         producer.produce(topic, SECRET * size, SECRET, partition, lambda error, _: results.append(error))
     time.sleep(0.1)
     producer.flush()
-    saw(PACED, "in", times=results.count(None))
+    saw(PACED, "in", times=sum(error is None for error in results))
     saw(PACED, f"REJECTED {results[0].code()}" if results[0] else "PRODUCE")
 consume(PACED, 9092, 46, 6)
 consume(IDLE, 9094, 1, 3)

@@ -139,7 +139,7 @@ class CallOutcomesIT {
             }
 
             Run slow = agree(clients, 5432, """
-                    psql -h 127.0.0.1 -c "copy (select repeat('x', 1000) from generate_series(1, 20000)) to stdout" |
+                    psql -h 127.0.0.1 -c "copy (select repeat('x', 1000) from generate_series(1, 7000)) to stdout" |
                         (sleep 5; for i in 1 2 3 4 5; do head -c 1000000; sleep 0.4; done; cat) >/dev/null
                     echo ok
                     """);
