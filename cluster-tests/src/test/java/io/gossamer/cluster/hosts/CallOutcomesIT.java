@@ -144,7 +144,7 @@ class CallOutcomesIT {
                     echo ok
                     """);
             softly.assertThat(slow.hasWaited(5432)).isFalse();
-            softly.assertThat(slow.counts(5432).getWaitedMicros()).isLessThan(500_000);
+            softly.assertThat(slow.counts(5432).getWaitedMicros()).isLessThan(200_000);
 
             Run downloads = agree(clients, 80, """
                     try curl -o /dev/null http://127.0.0.1/limited

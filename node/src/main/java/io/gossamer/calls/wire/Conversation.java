@@ -213,7 +213,7 @@ final class Conversation implements Turn {
         Recogniser reader = recogniser(data, false, !serverSpoke);
         repliedMicros = nowMicros;
         if (isUnfinished() && !untimed) {
-            endPause(pauses.wasServers(packet));
+            row().addWaited(pauses.end(packet, rest, skipPause()));
         }
         pauses.onReply(packet, justAnswered);
         serverSpoke = true;
@@ -230,17 +230,10 @@ final class Conversation implements Turn {
         }
     }
 
-    /** The reply goes on or breaks off. */
-    private void endPause(boolean wasServers) {
-        if (wasServers && rest == Rest.RESULT) {
-            addPause();
-            return;
-        }
+    /** Returns how much of the present pause had not been counted. */
+    private long skipPause() {
         waitClock.add(row(), askedMicros, answeredMicros);
-        long uncounted = waitClock.skip(pauses.sinceMicros(), nowMicros);
-        if (wasServers) {
-            pauses.hold(nowMicros, uncounted);
-        }
+        return waitClock.skip(pauses.sinceMicros(), nowMicros);
     }
 
     private void addPause() {
@@ -358,10 +351,10 @@ final class Conversation implements Turn {
                 fail(CallFailures.Kind.ABANDONED, "");
             }
         } else if (isUnfinished() && (byServer || isStalled())) {
-            if (isStalled()) {
+            if (isStalled() || (rest == Rest.RESULT && !untimed && pauses.hasRoom())) {
                 addPause();
             } else if (!untimed) {
-                endPause(pauses.hasRoom());
+                skipPause();
             }
             answeredMicros = micros;
             fail(
@@ -653,7 +646,7 @@ final class Conversation implements Turn {
     @Override
     public void setRest(Rest more) {
         if (isUnfinished() && more == Rest.NONE) {
-            row().addWaited(pauses.takeHeldMicros());
+            row().addWaited(pauses.complete(rest));
         }
         rest = state == State.ANSWERED && !stream ? more : Rest.NONE;
     }

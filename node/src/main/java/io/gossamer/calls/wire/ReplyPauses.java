@@ -21,7 +21,10 @@ final class ReplyPauses {
     private long bytes;
     private int pauses;
 
-    /** The part of a body's only pause that has not been counted. */
+    /** The latest pauses, if a timer may have ended them. A server that is held up fills the last of the window after 200 ms or more. */
+    private long doubtedMicros;
+
+    /** The part of a body's pause that has not been counted. */
     private long heldMicros;
 
     // Of the present pause.
@@ -49,6 +52,7 @@ final class ReplyPauses {
             bytes = 0;
             pauses = 0;
             heldMicros = 0;
+            doubtedMicros = 0;
         }
         bytes += packet.length;
         sinceMicros = packet.micros;
@@ -67,32 +71,45 @@ final class ReplyPauses {
     }
 
     /**
-     * Whether the server itself has made the pause that this packet ends. One that was held up goes on as soon as the client makes room,
-     * and so echoes a timestamp from the end of the pause.
+     * The packet ends a pause. Returns the time that is now known to have been waited.
+     *
+     * @param uncountedMicros the part of the pause that no window has counted yet
      */
-    boolean wasServers(Packet packet) {
+    long end(Packet packet, Rest rest, long uncountedMicros) {
         long pauseMicros = packet.micros - sinceMicros;
-        if (hasRoom() || confirmed) {
-            return true;
-        } else if (pauseMicros < 2 * TICK_MICROS || timestamp == 0) {
-            return false;
+        boolean certain = hasRoom() || confirmed;
+        long waited = doubtedMicros;
+        doubtedMicros = 0;
+        if (certain || pauseMicros >= 2 * TICK_MICROS) {
+            if (!certain && wasHeldUp(packet, pauseMicros)) {
+                return 0;
+            }
+            pauses += pauseMicros >= WireLimits.BODY_PAUSE ? 1 : 0;
+            waited += uncountedMicros;
+            if (!certain && pauseMicros >= WireLimits.PAUSE && waited < WireLimits.SHORT_LIFE) {
+                doubtedMicros = waited;
+                return 0;
+            }
         }
+        if (rest == Rest.RESULT) {
+            return waited;
+        }
+        heldMicros = waited >= WireLimits.BODY_PAUSE ? waited : heldMicros;
+        return 0;
+    }
+
+    /** A server that was held up goes on as soon as the client makes room, and so echoes a timestamp from the end of the pause. */
+    private boolean wasHeldUp(Packet packet, long pauseMicros) {
         int echoed = packet.echoedTimestamp();
         long acknowledgedMicros = timestampMicros + TICK_MICROS * (echoed - timestamp + 1L);
-        return echoed != 0 && acknowledgedMicros <= sinceMicros + pauseMicros / 2;
+        return timestamp == 0 || echoed == 0 || acknowledgedMicros > sinceMicros + pauseMicros / 2;
     }
 
-    /** The server has ended a pause in a body, of which so much has not been counted. */
-    void hold(long nowMicros, long uncountedMicros) {
-        if (nowMicros - sinceMicros >= WireLimits.BODY_PAUSE) {
-            heldMicros = ++pauses == 1 ? uncountedMicros : 0;
-        }
-    }
-
-    /** A body that is complete after one pause has kept its client waiting. With more, it was sent at the server's pace. */
-    long takeHeldMicros() {
-        long micros = heldMicros;
+    /** Returns what is yet to be counted of a complete reply. A body with several pauses was sent at the server's pace. */
+    long complete(Rest last) {
+        long micros = last == Rest.RESULT || pauses == 1 ? heldMicros + doubtedMicros : 0;
         heldMicros = 0;
+        doubtedMicros = 0;
         return micros;
     }
 

@@ -58,7 +58,7 @@ final class Discovery {
 
         /** The name of the service for which systemd holds these listeners. */
         Optional<String> activatedName() {
-            return network.activatedService(sockets.get(0)).map(unit -> Escape.line(KnownPrograms.ofUnit(unit)));
+            return network.activatedService(sockets.get(0)).map(Discovery::nameOf);
         }
 
         int queued() {
@@ -236,6 +236,18 @@ final class Discovery {
             }
         }
         found.addAll(byOwner.values());
+    }
+
+    /** The services for which systemd holds a listener. */
+    List<String> activatedNames() {
+        return host.listeners().stream()
+                .flatMap(listener -> host.activatedService(listener).stream())
+                .map(Discovery::nameOf)
+                .toList();
+    }
+
+    private static String nameOf(String service) {
+        return Escape.line(KnownPrograms.ofUnit(service));
     }
 
     /** Attributes sockets of the host's own network, for one scan. */

@@ -124,6 +124,9 @@ final class Network {
                         families.stream().noneMatch(family -> SocketOwners.hasUsualPort(family, socket.localPort()))))
                 .toList();
         for (TcpSocket socket : open) {
+            if (activatedService(socket).isPresent()) {
+                continue;
+            }
             boolean isNew = attributed && !listenerOwners.containsKey(socket.inode());
             Optional<ProcessEntry> sibling = listeners.stream()
                     .filter(other -> other.localPort() == socket.localPort()

@@ -629,7 +629,8 @@ public final class ProgramWatcher implements AutoCloseable {
         if (listed.size() > LISTED_MAX) {
             reply.addNotes(Phrases.count(listed.size() - LISTED_MAX, "more program") + " are not listed.");
         }
-        if (listed.stream().anyMatch(program -> program.getCommand().isEmpty() && program.getListenersCount() > 0)) {
+        List<String> activated = discovery.activatedNames();
+        if (listed.stream().anyMatch(program -> program.getCommand().isEmpty() && program.getListenersCount() > 0 && !activated.contains(program.getName()))) {
             reply.addNotes(
                     "Some ports have no known process. It is hidden from this daemon, or shares its user and control group with others.");
         }

@@ -72,6 +72,13 @@ class WaitedTimeTest {
     }
 
     @Test
+    void aTimerThatFillsTheReadersWindowEndsNoWait() {
+        largeResult(60_000).acknowledge().after(210).reply("\r").after(90).acknowledge().reply("\n");
+
+        assertThat(waitedMillis()).isCloseTo(100, within(1.0));
+    }
+
+    @Test
     void aResultThatHangsWithinTheClientsWindowWaits() {
         largeResult(20_000);
 
