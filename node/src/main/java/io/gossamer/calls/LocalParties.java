@@ -173,11 +173,15 @@ final class LocalParties {
                         serverOf(row),
                         new UsualCaller(programOf(row.getOwner(), row.getPort()), now, 0),
                         (before, seen) -> new UsualCaller(
-                                seen.program(), now, before.program().equals(seen.program()) ? before.sharedMillis() : now));
+                                seen.program(),
+                                now,
+                                before.program().equals(seen.program()) ? before.sharedMillis() : now));
             }
         }
-        usualCallers.values().removeIf(usual -> now - usual.lastMillis() > REMEMBERED_MILLIS
-                || (usualCallers.size() > ENTRIES_MAX && usual.lastMillis() < now));
+        usualCallers
+                .values()
+                .removeIf(usual -> now - usual.lastMillis() > REMEMBERED_MILLIS
+                        || (usualCallers.size() > ENTRIES_MAX && usual.lastMillis() < now));
     }
 
     private static Listener serverOf(CallReport.Row row) {

@@ -129,9 +129,11 @@ class CallOutcomesIT {
         try (ObservedClients clients = new ObservedClients("psql", "nginx", "curl")) {
             clients.sh(POSTGRESQL + NGINX);
             clients.host.startObserver("");
-            String stall = "psql -h 127.0.0.1 -o /dev/null -c \"select repeat('x', %d) union all select pg_sleep(%s)::text\"";
+            String stall =
+                    "psql -h 127.0.0.1 -o /dev/null -c \"select repeat('x', %d) union all select pg_sleep(%s)::text\"";
             for (int bytes : List.of(20_000, 1_000_000)) {
-                Run paused = agree(clients, 5432, "for i in 1 2 3 4 5; do try " + stall.formatted(bytes, "0.6") + "; done");
+                Run paused =
+                        agree(clients, 5432, "for i in 1 2 3 4 5; do try " + stall.formatted(bytes, "0.6") + "; done");
                 softly.assertThat(paused.counts(5432).getWaitedMicros()).isBetween(2_900_000L, 3_600_000L);
                 Run hung = agree(clients, 5432, "try timeout 6 " + stall.formatted(bytes, "60"), "ABANDONED");
                 softly.assertThat(hung.hasWaited(5432)).isTrue();

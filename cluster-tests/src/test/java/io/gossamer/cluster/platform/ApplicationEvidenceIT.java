@@ -208,10 +208,13 @@ class ApplicationEvidenceIT {
                 """);
         initialise();
         host.await(60, "gossamer programs", "epmd", "mirror");
-        host.await(60, "epmd -names; echo a >/dev/tcp/127.0.0.1/7007; gossamer calls | tr -s ' '", " epmd ", " mirror ");
+        host.await(
+                60, "epmd -names; echo a >/dev/tcp/127.0.0.1/7007; gossamer calls | tr -s ' '", " epmd ", " mirror ");
         String pid = host.sh("systemctl show -P MainPID epmd");
         host.await(60, "gossamer programs -o json | tr -d ' '", "\"pid\":" + pid);
-        assertThat(host.sh("gossamer programs")).doesNotContainPattern("(?m)^web-1 +(systemd|port \\d+) ").doesNotContain("no known process");
+        assertThat(host.sh("gossamer programs"))
+                .doesNotContainPattern("(?m)^web-1 +(systemd|port \\d+) ")
+                .doesNotContain("no known process");
     }
 
     @Test

@@ -22,7 +22,11 @@ final class Http implements Recogniser {
 
     private static final String HOST_FIELD = "HOST: ";
 
-    static final String VERSION = "HTTP/1.";
+    private static final String VERSION = "HTTP/1.";
+    private static final long HTTP = Segment.u32Of("HTTP");
+    private static final long VERSION_END = Segment.u32Of("P/1.");
+    private static final long GET = Segment.u32Of("GET ");
+    private static final long POST = Segment.u32Of("POST");
 
     /** A request line that is cut shorter than this may not show its method. */
     private static final int METHOD_BYTES_MAX = 10;
@@ -70,20 +74,28 @@ final class Http implements Recogniser {
         }
         int targetEnd = data.find(' ', method.length() + 1);
         boolean cut = targetEnd + " HTTP/1.".length() > data.captured() && !data.isWhole();
-        return data.has(targetEnd, " HTTP/1.") || (cut && data.u8(method.length() + 1) == '/') ? method : "";
+        return hasVersion(data, targetEnd + 1) || (cut && data.u8(method.length() + 1) == '/') ? method : "";
     }
 
     private static String methodAt(Segment data, int at) {
-        // This is most of the traffic, and looking a word up costs more.
-        if (data.has(at, "GET ")) {
+        long start = data.u32(at);
+        // These two are most of the traffic, and looking a word up costs more.
+        if (start == GET) {
             return "GET";
+        }
+        if (start == POST && data.u8(at + 4) == ' ') {
+            return "POST";
         }
         String method = METHODS.at(data, at);
         return data.has(at, method) && data.u8(at + method.length()) == ' ' ? method : "";
     }
 
+    static boolean hasVersion(Segment data, int at) {
+        return data.u32(at) == HTTP && data.u32(at + 3) == VERSION_END;
+    }
+
     private static int statusAt(Segment data, int at) {
-        int status = data.has(at, VERSION) && data.u8(at + 8) == ' ' ? data.threeDigits(at + 9) : -1;
+        int status = hasVersion(data, at) && data.u8(at + 8) == ' ' ? data.threeDigits(at + 9) : -1;
         return status >= 100 && status < 600 ? status : -1;
     }
 
@@ -154,9 +166,10 @@ final class Http implements Recogniser {
     /** Returns the offset of the next request. */
     private int readRequest(String name, Segment data, int at, Turn turn) {
         method = name;
-        if (name.equals("HEAD") && unanswered >= Long.SIZE) {
+        boolean head = name.equals("HEAD");
+        if (head && unanswered >= Long.SIZE) {
             replies.lose();
-        } else if (name.equals("HEAD")) {
+        } else if (head) {
             heads |= 1L << unanswered;
         }
         unanswered++;
@@ -166,7 +179,7 @@ final class Http implements Recogniser {
             int end = data.find(' ', start);
             setRoute(name, data, start, end < data.length() ? end : start, turn);
         }
-        return requests.begin(data, at, name.equals("GET") || name.equals("HEAD"), false);
+        return requests.begin(data, at, head || name.equals("GET"), false);
     }
 
     /** A proxy passes on the name that its visitor has sent, which is not that of the server behind it. */

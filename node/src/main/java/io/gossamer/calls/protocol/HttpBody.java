@@ -8,6 +8,12 @@ final class HttpBody {
     private static final String LAST_CHUNK = "0" + BLANK_LINE;
     private static final int LENGTH_DIGITS_MAX = 15;
 
+    // These parts of the length's field tell it from all others.
+    private static final long CONT = Segment.u32Of("cont");
+    private static final long LENG = Segment.u32Of("leng");
+    private static final long TH = Segment.u32Of("th: ");
+    private static final long LOWER_CASE = 0x2020_2020;
+
     enum State {
         /** The next byte begins a message. */
         DONE,
@@ -68,8 +74,10 @@ final class HttpBody {
      */
     int begin(Segment data, int firstLine, boolean withoutBody, boolean followed) {
         int length = firstLine + lengthOffset;
-        if (withoutBody || Words.matches(data, length, LENGTH_FIELD)) {
-            int body = data.afterBlankLine(firstLine);
+        if (withoutBody || hasLength(data, length)) {
+            // Only in a pipeline could that be the length of a later reply.
+            int body = data.afterBlankLine(
+                    withoutBody || followed || ofRequests ? firstLine : length + LENGTH_FIELD.length());
             if (body > (withoutBody ? 0 : length)) {
                 missing = withoutBody ? 0 : number(data, length + LENGTH_FIELD.length());
                 return skipBytes(data, body);
@@ -99,6 +107,12 @@ final class HttpBody {
         return data.length();
     }
 
+    private static boolean hasLength(Segment data, int line) {
+        return (data.u32(line + 8) | LOWER_CASE) == LENG
+                && (data.u32(line + 12) | LOWER_CASE) == TH
+                && (data.u32(line) | LOWER_CASE) == CONT;
+    }
+
     private int skipBytes(Segment data, int body) {
         long end = body + missing;
         missing = end - data.length();
@@ -117,7 +131,7 @@ final class HttpBody {
                 return line + (first == '\r' ? 2 : 1);
             } else if ((first | ' ') == 't') {
                 chunked |= Words.matches(data, line, CHUNKED_FIELD);
-            } else if ((first | ' ') == 'c' && Words.matches(data, line, LENGTH_FIELD)) {
+            } else if ((first | ' ') == 'c' && hasLength(data, line)) {
                 lengthOffset = line - start;
                 missing = number(data, line + LENGTH_FIELD.length());
             } else if ((first | ' ') == 'c' && !ofRequests) {
@@ -139,7 +153,7 @@ final class HttpBody {
 
     private int readChunks(Segment data, int body, boolean followed) {
         for (int at = followed ? data.afterBlankLine(body) : -1; at > 0; at = data.afterBlankLine(at)) {
-            if (data.has(at - LAST_CHUNK.length(), LAST_CHUNK) && data.has(at, Http.VERSION)) {
+            if (data.has(at - LAST_CHUNK.length(), LAST_CHUNK) && Http.hasVersion(data, at)) {
                 state = State.DONE;
                 return at;
             }

@@ -79,14 +79,17 @@ public final class Segment {
     }
 
     public int u8(int index) {
-        return index >= 0 && index < captured ? bytes[offset + index] & 0xff : -1;
+        return index >= 0 && index < captured ? at(index) : -1;
+    }
+
+    /** The helper has only the simple compiler, which inlines only very short methods. */
+    private int at(int index) {
+        return bytes[offset + index] & 0xff;
     }
 
     /** Big-endian. */
     public int u16(int index) {
-        return index >= 0 && index < captured - 1
-                ? (bytes[offset + index] & 0xff) << 8 | (bytes[offset + index + 1] & 0xff)
-                : -1;
+        return index >= 0 && index < captured - 1 ? at(index) << 8 | at(index + 1) : -1;
     }
 
     /** Big-endian. */
@@ -99,6 +102,11 @@ public final class Segment {
                 | (bytes[at + 1] & 0xff) << 16
                 | (bytes[at + 2] & 0xff) << 8
                 | (bytes[at + 3] & 0xff);
+    }
+
+    /** What {@link #u32} gives for these four characters. Comparing that costs much less than {@link #has}. */
+    static long u32Of(String ascii) {
+        return (long) ascii.charAt(0) << 24 | ascii.charAt(1) << 16 | ascii.charAt(2) << 8 | ascii.charAt(3);
     }
 
     /** Little-endian, of up to three bytes. */
@@ -115,13 +123,16 @@ public final class Segment {
 
     /** A number of exactly three digits, such as a status, or -1. */
     int threeDigits(int index) {
-        return isDigit(index) && isDigit(index + 1) && isDigit(index + 2) && !isDigit(index + 3)
-                ? 100 * u8(index) + 10 * u8(index + 1) + u8(index + 2) - 111 * '0'
-                : -1;
+        int hundreds = u8(index) - '0';
+        int tens = u8(index + 1) - '0';
+        int ones = u8(index + 2) - '0';
+        boolean digits = (hundreds | tens | ones | (9 - hundreds) | (9 - tens) | (9 - ones)) >= 0;
+        return digits && !isDigit(index + 3) ? 100 * hundreds + 10 * tens + ones : -1;
     }
 
     boolean isDigit(int index) {
-        return u8(index) >= '0' && u8(index) <= '9';
+        int c = u8(index);
+        return c >= '0' && c <= '9';
     }
 
     /** A part of it, for a word that nothing separates from what follows. */
@@ -136,11 +147,14 @@ public final class Segment {
 
     /** The index of the next such byte, or else the end of what is captured. */
     int find(char wanted, int from) {
-        int at = Math.max(0, from);
-        while (at < captured && bytes[offset + at] != wanted) {
-            at++;
+        byte[] all = bytes;
+        int end = offset + captured;
+        for (int at = offset + Math.min(Math.max(0, from), captured); at < end; at++) {
+            if (all[at] == wanted) {
+                return at - offset;
+            }
         }
-        return Math.min(at, captured);
+        return captured;
     }
 
     /** The index after the next CRLF CRLF, or -1. It looks at only one byte in four of other text. */
@@ -182,13 +196,31 @@ public final class Segment {
         return from < 0 || size <= 0 ? "" : new String(bytes, offset + from, size, StandardCharsets.US_ASCII);
     }
 
+    boolean hasInAnyCase(int index, String upperCase) {
+        int size = upperCase.length();
+        if (index < 0 || index > captured - size) {
+            return false;
+        }
+        byte[] all = bytes;
+        int start = offset + index;
+        for (int i = 0; i < size; i++) {
+            int c = all[start + i];
+            if ((c >= 'a' && c <= 'z' ? c - ('a' - 'A') : c) != upperCase.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     public boolean has(int index, String ascii) {
         int size = ascii.length();
         if (index < 0 || index > captured - size) {
             return false;
         }
+        byte[] all = bytes;
+        int start = offset + index;
         for (int i = 0; i < size; i++) {
-            if (bytes[offset + index + i] != ascii.charAt(i)) {
+            if (all[start + i] != ascii.charAt(i)) {
                 return false;
             }
         }

@@ -68,8 +68,9 @@ final class Tls implements Recogniser {
     }
 
     private static boolean isRecord(Segment data, int at) {
-        return data.u8(at) >= CHANGE_CIPHER
-                && data.u8(at) <= DATA
+        int type = data.u8(at);
+        return type >= CHANGE_CIPHER
+                && type <= DATA
                 && data.u8(at + 1) == 3
                 && data.u8(at + 2) <= 4
                 && size(data, at) > 0

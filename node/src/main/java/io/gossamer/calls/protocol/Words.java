@@ -39,12 +39,7 @@ final class Words {
 
     /** Whether the text stands at this place in any case. */
     static boolean matches(Segment data, int start, String upperCase) {
-        for (int i = 0; i < upperCase.length(); i++) {
-            if (upper(data, start + i) != upperCase.charAt(i)) {
-                return false;
-            }
-        }
-        return true;
+        return data.hasInAnyCase(start, upperCase);
     }
 
     private static boolean isPartOfWord(int c) {

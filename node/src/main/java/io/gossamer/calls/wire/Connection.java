@@ -219,7 +219,7 @@ final class Connection {
     }
 
     private static boolean isNear(int number, int expected) {
-        return Math.abs((long) (number - expected)) < DISTANCE_MAX;
+        return number - expected > -DISTANCE_MAX && number - expected < DISTANCE_MAX;
     }
 
     private void addWhileOpen(Packet packet, boolean fromClient) {

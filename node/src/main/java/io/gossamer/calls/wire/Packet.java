@@ -22,6 +22,7 @@ public final class Packet {
     private static final int WINDOW_SCALE = 3;
     private static final int WINDOW_SCALE_MAX = 14;
     private static final int TIMESTAMPS = 8;
+    private static final long PADDED_TIMESTAMPS = 0x0101_080a;
     private static final long MAPPED = 0xffff_0000_0000L;
 
     enum Kind {
@@ -89,8 +90,9 @@ public final class Packet {
 
     /** Returns the offset of what follows the header, or -1. */
     private int readIp(int at) {
-        int version = all.u8(at) >> 4;
-        int header = version == 4 ? 4 * (all.u8(at) & 0xf) : IPV6_HEADER;
+        int first = all.u8(at);
+        int version = first >> 4;
+        int header = version == 4 ? 4 * (first & 0xf) : IPV6_HEADER;
         if ((version != 4 && version != 6) || header < IPV4_HEADER || at + header > all.captured()) {
             return -1;
         }
@@ -113,7 +115,8 @@ public final class Packet {
     }
 
     private void readPorts(int at) {
-        tuple.setPorts(all.u16(at), all.u16(at + 2));
+        long ports = all.u32(at);
+        tuple.setPorts((int) (ports >> 16), (int) ports & 0xffff);
         sequence = (int) all.u32(at + 4);
     }
 
@@ -150,7 +153,9 @@ public final class Packet {
 
     /** The sender's clock, or 0. */
     int timestamp() {
-        int at = option(TIMESTAMPS);
+        // Nearly all senders put it first, after two bytes of padding.
+        int first = headerOffset + TCP_HEADER;
+        int at = dataOffset > first && all.u32(first) == PADDED_TIMESTAMPS ? first + 4 : option(TIMESTAMPS);
         return at < 0 ? 0 : (int) all.u32(at);
     }
 

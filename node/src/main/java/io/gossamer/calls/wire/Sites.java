@@ -30,7 +30,15 @@ final class Sites {
             sites.put(server, site);
         }
         site.usedMicros = nowMicros;
-        return site.names.computeIfAbsent(site.routes.of(pattern, exists), Vocabulary::route);
+        String route = site.routes.of(pattern, exists);
+        String name = site.names.get(route); // cheaper than computeIfAbsent, which is too large to be inlined
+        return name != null ? name : site.names.computeIfAbsent(route, Sites::nameOf);
+    }
+
+    /** Later comparisons are quicker if an equal name is the same object. */
+    private static String nameOf(String route) {
+        String name = Vocabulary.route(route);
+        return name.equals(route) ? route : name;
     }
 
     void endWindow(long nowMicros) {

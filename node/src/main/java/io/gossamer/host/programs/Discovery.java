@@ -173,7 +173,9 @@ final class Discovery {
                             .map(Family::root)
                             .min(Comparator.comparingLong(root -> root.startTicks))
                             .orElseThrow();
-                    return new Container(oldest, new Network(new ProcSockets(proc.path(oldest.pid + "/net")), true, SocketUnits.NONE));
+                    return new Container(
+                            oldest,
+                            new Network(new ProcSockets(proc.path(oldest.pid + "/net")), true, SocketUnits.NONE));
                 })
                 .families = inside);
     }

@@ -151,7 +151,8 @@ final class Network {
         findActivated(open);
         for (TcpSocket socket : open) {
             activatedService(socket).ifPresent(service -> {
-                listenerOwners.put(socket.inode(), SocketOwners.mainOf(service, families).map(Family::root));
+                listenerOwners.put(
+                        socket.inode(), SocketOwners.mainOf(service, families).map(Family::root));
                 listenerCandidates.remove(socket.inode());
             });
         }
@@ -162,7 +163,8 @@ final class Network {
     private void findActivated(List<TcpSocket> sockets) {
         List<TcpSocket> unclear = sockets.stream()
                 .filter(socket -> socket.uid() == 0 && !activated.containsKey(socket.inode()))
-                .filter(socket -> owner(socket).filter(process -> process.pid != 1).isEmpty())
+                .filter(socket ->
+                        owner(socket).filter(process -> process.pid != 1).isEmpty())
                 .toList();
         Map<Integer, String> services = unclear.isEmpty() ? Map.of() : socketUnits.services();
         unclear.forEach(socket -> activated.put(socket.inode(), services.getOrDefault(socket.localPort(), "")));

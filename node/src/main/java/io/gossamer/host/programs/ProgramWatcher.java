@@ -149,7 +149,8 @@ public final class ProgramWatcher implements AutoCloseable {
         }
         users = new UserNames(config.root());
         instances = new InstanceNames(dataDirectory, users::of);
-        discovery = new Discovery(proc, table, this::listSockets, units.isPresent() ? Systemd::socketServices : SocketUnits.NONE);
+        discovery = new Discovery(
+                proc, table, this::listSockets, units.isPresent() ? Systemd::socketServices : SocketUnits.NONE);
         sampler = new SocketSampler(
                 table,
                 discovery,
@@ -630,7 +631,10 @@ public final class ProgramWatcher implements AutoCloseable {
             reply.addNotes(Phrases.count(listed.size() - LISTED_MAX, "more program") + " are not listed.");
         }
         List<String> activated = discovery.activatedNames();
-        if (listed.stream().anyMatch(program -> program.getCommand().isEmpty() && program.getListenersCount() > 0 && !activated.contains(program.getName()))) {
+        if (listed.stream()
+                .anyMatch(program -> program.getCommand().isEmpty()
+                        && program.getListenersCount() > 0
+                        && !activated.contains(program.getName()))) {
             reply.addNotes(
                     "Some ports have no known process. It is hidden from this daemon, or shares its user and control group with others.");
         }

@@ -191,8 +191,10 @@ final class SocketOwners {
     /** The oldest program of a service, if it runs. Until it has executed its own command, it has one in parentheses. */
     static Optional<Family> mainOf(String service, List<Family> families) {
         return families.stream()
-                .filter(family -> family.scope().unit().equals(service) && !family.scope().isSession())
-                .filter(family -> !KnownPrograms.isWrapper(family.command()) && !family.command().startsWith("("))
+                .filter(family ->
+                        family.scope().unit().equals(service) && !family.scope().isSession())
+                .filter(family -> !KnownPrograms.isWrapper(family.command())
+                        && !family.command().startsWith("("))
                 .min(Comparator.comparingLong(family -> family.root().startTicks));
     }
 

@@ -230,7 +230,9 @@ final class SocketSampler {
                 return;
             }
             // A listener that outlives its supposed process was never that program's.
-            String unowned = listening.activatedName().isPresent() || listening.candidates().stream().anyMatch(process -> process.command.equals(server.command))
+            String unowned = listening.activatedName().isPresent()
+                            || listening.candidates().stream()
+                                    .anyMatch(process -> process.command.equals(server.command))
                     ? server.name
                     : "port " + listening.ports().first();
             SocketSample.Instance.Builder instance = family != null

@@ -10,7 +10,8 @@ interface SocketUnits {
     SocketUnits NONE = Map::of;
 
     /** A line of {@code systemctl list-sockets --show-types}. A socket that starts a service for each connection has no one service. */
-    Pattern LINE = Pattern.compile("(?m)^[^/@\\s]\\S*:(\\d{1,5})(?:%\\S+)? +Stream +(\\S+)\\.socket(?: +([^\\s,]+\\.service) *$)?");
+    Pattern LINE = Pattern.compile(
+            "(?m)^[^/@\\s]\\S*:(\\d{1,5})(?:%\\S+)? +Stream +(\\S+)\\.socket(?: +([^\\s,]+\\.service) *$)?");
 
     /** By TCP port. It may start a process. */
     Map<Integer, String> services();

@@ -90,7 +90,8 @@ final class Systemd implements UnitTracker.Manager {
     }
 
     private static String systemctl(Stream<String> arguments) throws IOException {
-        Process show = new ProcessBuilder(Stream.concat(Stream.of("systemctl"), arguments).toList())
+        Process show = new ProcessBuilder(
+                        Stream.concat(Stream.of("systemctl"), arguments).toList())
                 .redirectErrorStream(true)
                 .start();
         CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)

@@ -105,11 +105,17 @@ class MessageProtocolsTest {
 
         flow.reply(produced(1, 10) + produced(2, 0, 0));
         CallCounts counts = network.counts();
-        assertThat(List.of(counts.getMessagesIn(), counts.getMessagesEstimated())).containsExactly(20, 0);
+        assertThat(List.of(counts.getMessagesIn(), counts.getMessagesEstimated()))
+                .containsExactly(20, 0);
 
-        flow.ask(produce(3, 3)).reply(produced(3, 0, 10, 0)).ask(produce(4, 1)).after(100).serverCloses();
+        flow.ask(produce(3, 3))
+                .reply(produced(3, 0, 10, 0))
+                .ask(produce(4, 1))
+                .after(100)
+                .serverCloses();
         counts = network.counts();
-        assertThat(List.of(counts.getMessagesIn(), counts.getMessagesEstimated())).containsExactly(40, 20);
+        assertThat(List.of(counts.getMessagesIn(), counts.getMessagesEstimated()))
+                .containsExactly(40, 20);
     }
 
     @Test
@@ -215,7 +221,8 @@ class MessageProtocolsTest {
 
     private static String memcached(int magic, int opcode, int status, String key) {
         String length = "" + (char) (key.length() >> 8) + (char) (key.length() & 0xff);
-        return "" + (char) magic + (char) opcode + length + "\0\0\0" + (char) status + "\0\0" + length + "\0".repeat(12) + key;
+        return "" + (char) magic + (char) opcode + length + "\0\0\0" + (char) status + "\0\0" + length + "\0".repeat(12)
+                + key;
     }
 
     @Test
@@ -227,7 +234,8 @@ class MessageProtocolsTest {
         network.flow().open().ask(memcached(0x80, 0, 0, "k".repeat(300))).reply(memcached(0x81, 0, 4, ""));
 
         CallCounts counts = network.counts();
-        assertThat(failures(counts)).containsExactly("2 REJECTED 129: Unknown command", "1 REJECTED 4: Invalid arguments");
+        assertThat(failures(counts))
+                .containsExactly("2 REJECTED 129: Unknown command", "1 REJECTED 4: Invalid arguments");
         assertThat(counts.getSucceeded()).isZero();
     }
 

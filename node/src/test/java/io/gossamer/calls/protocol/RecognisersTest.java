@@ -188,7 +188,8 @@ class RecognisersTest {
 
     @Test
     void aLateReplyToAnUnseenRequestCounts() {
-        flow.ask("GET / HTTP/1.1\r\nCookie: " + "x".repeat(900) + "\r\n\r\n" + get("/")).reply(sized(200, "ok"));
+        flow.ask("GET / HTTP/1.1\r\nCookie: " + "x".repeat(900) + "\r\n\r\n" + get("/"))
+                .reply(sized(200, "ok"));
         network.window();
         flow.reply(sized(200, "ok"));
 

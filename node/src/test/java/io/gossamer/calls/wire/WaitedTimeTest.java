@@ -73,7 +73,13 @@ class WaitedTimeTest {
 
     @Test
     void aTimerThatFillsTheReadersWindowEndsNoWait() {
-        largeResult(60_000).acknowledge().after(210).reply("\r").after(90).acknowledge().reply("\n");
+        largeResult(60_000)
+                .acknowledge()
+                .after(210)
+                .reply("\r")
+                .after(90)
+                .acknowledge()
+                .reply("\n");
 
         assertThat(waitedMillis()).isCloseTo(100, within(1.0));
     }
@@ -98,7 +104,13 @@ class WaitedTimeTest {
 
     @Test
     void aBodyWithOnePauseHasKeptItsClientWaiting() {
-        network.flow().open().ask(PAGE).reply(CHUNKED + CHUNK).after(700).reply(CHUNK).reply("0\r\n\r\n");
+        network.flow()
+                .open()
+                .ask(PAGE)
+                .reply(CHUNKED + CHUNK)
+                .after(700)
+                .reply(CHUNK)
+                .reply("0\r\n\r\n");
 
         assertThat(waitedMillis()).isCloseTo(700, within(1.0));
     }
