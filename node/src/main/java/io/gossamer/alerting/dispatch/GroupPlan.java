@@ -65,12 +65,12 @@ record GroupPlan(String key, List<OutboxEntry> entries, List<OutboxEntry> due, L
         return new GroupPlan(key, entries, waiting, obsolete);
     }
 
-    /** When the first page of a new outage is due. It should not wait for the interval because an unrelated one has just been sent. */
+    /** When the first page of an outage is due, or its first critical one. Neither waits for the interval because another has just been sent. */
     private static long promptNanos(List<OutboxEntry> waiting, Grouping grouping) {
         return waiting.stream()
                 .filter(entry -> grouping.prompt()
                         && !entry.hasEnded()
-                        && entry.next().getSequence() == 1
+                        && (entry.next().getSequence() == 1 || entry.hasRisen())
                         && isOutage(entry.alert()))
                 .mapToLong(entry -> entry.next().getQueuedAt().getStateNanos()
                         + grouping.groupWait().toNanos())

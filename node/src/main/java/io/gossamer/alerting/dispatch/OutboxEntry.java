@@ -5,6 +5,7 @@ import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
+import io.gossamer.text.Severities;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -60,6 +61,16 @@ record OutboxEntry(
     /** The record to settle next: a resolution waits for its firing. */
     NotificationRecord next() {
         return isQueued(firing) || resolved == null ? firing : resolved;
+    }
+
+    /** Whether its newest message is the receiver's first critical one. */
+    boolean hasRisen() {
+        return alert.getNotificationsList().stream()
+                .filter(record -> record.getReceiver().equals(firing.getReceiver())
+                        && record.getSeverity().equals(Severities.CRITICAL))
+                .findFirst()
+                .filter(firing::equals)
+                .isPresent();
     }
 
     /** The alert ended before the receiver heard of it. */

@@ -200,7 +200,14 @@ public final class Paging {
                         >= PagingLimits.SAME_OUTAGE_NANOS;
         boolean acknowledgedBefore =
                 other.hasAcknowledged() && other.getAcknowledged().getAt().getStateNanos() < victim.onsetNanos();
-        return late && (victim.usersAffected() || acknowledgedBefore || !related.explains(other, alert));
+        // An outage that has left its incident needs a page, also if the alert of its new one is muted.
+        boolean moved = !messages.isEmpty()
+                && !alert.getEpisode().getLeft().isEmpty()
+                && !related.explains(other, alert)
+                && messages.get(0).getQueuedAt().getStateNanos()
+                        < alert.getEpisode().getIncident().getOpenedNanos();
+        return (moved && victim.usersAffected())
+                || (late && (victim.usersAffected() || acknowledgedBefore || !related.explains(other, alert)));
     }
 
     /** An alert that does not explain the other has to repeat what that says. */

@@ -244,6 +244,7 @@ final class IncidentPlan {
         Episode episode = alert.getEpisode();
         return Paging.isDue(alert)
                 && !reopened.contains(CausePlan.trouble(alert))
+                && episode.getLeft().isEmpty()
                 && Severities.isAtLeast(alert.getSeverity(), severity)
                 && alert.getNotificationsList().stream()
                         .filter(message -> !message.getReceiver().equals(Paging.LOG))

@@ -70,6 +70,7 @@ final class Incident {
         if (outage.episode.getLeft().equals(state.getKey())
                 || !isLiveFor(outage)
                 || isLaterSite(outage)
+                || hasLeftForLaterFault(outage)
                 || (replacing && outage.analysis().culprit())) {
             return Answer.NO;
         }
@@ -94,6 +95,14 @@ final class Incident {
                 || outage.hasWaited()
                 || (sameVictim && (isOpening() || outage.analysis().examined()));
         return known ? Answer.JOIN : Answer.WAIT;
+    }
+
+    /** An outage that goes on for another reason needs a page, which an incident that is older than that reason does not send. */
+    private boolean hasLeftForLaterFault(Member outage) {
+        return !outage.episode.getLeft().isEmpty()
+                && outage.diagnosis()
+                        .filter(own -> !isRecorded(own) && own.sinceNanos() > state.getOpenedNanos())
+                        .isPresent();
     }
 
     /** Whether a victim has new trouble of its own, in which the analysis sees no part of the recorded cause. */

@@ -31,7 +31,7 @@ final class Member {
             }
             episode.setEnded(episode.getEnded()
                     || measured.healthyForNanos() >= outage.timing().recoveryNanos());
-        } else if (measured.health() == Health.FAILING && episode.getEnded()) {
+        } else if (measured.health() == Health.FAILING && (episode.getEnded() || wasHealthyLongEnough())) {
             relapse(measured.sinceNanos());
         } else if (!episode.getEnded()) {
             episode.clearHealthyNanos();
@@ -42,6 +42,13 @@ final class Member {
         } else if (!episode.hasDueNanos()) {
             episode.setDueNanos(nowNanos);
         }
+    }
+
+    /** Good counts arrive less often than bad ones, so the end of an episode may not have been reported before the next begins. */
+    private boolean wasHealthyLongEnough() {
+        return episode.hasHealthyNanos()
+                && nowNanos - episode.getHealthyNanos() - TrackLimits.NOTICED_NANOS
+                        >= outage.timing().recoveryNanos();
     }
 
     /** New trouble takes some seconds to prove, so its onset may show that the gap was too short after all. */
@@ -67,7 +74,7 @@ final class Member {
                         last.getOnsetNanos(),
                         last.hasDueNanos()
                                 && (!last.hasIncident() || last.getIncident().getBrief())));
-        if (last.getEnded()
+        if (last.hasHealthyNanos()
                 && last.hasIncident()
                 && !last.getIncident().getBrief()
                 && episode.getEarlierNanosCount() >= TrackLimits.FLAPPING_EPISODES

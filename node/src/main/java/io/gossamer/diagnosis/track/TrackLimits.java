@@ -7,6 +7,9 @@ public final class TrackLimits {
     /** An episode ends once its victim has been measured healthy for this long. */
     public static final long RECOVERY_NANOS = Duration.ofSeconds(15).toNanos();
 
+    /** The first bad requests are reported within this time. */
+    static final long NOTICED_NANOS = Duration.ofSeconds(5).toNanos();
+
     /** Episodes of one alert count as a series within this time. */
     static final long SERIES_NANOS = Duration.ofMinutes(15).toNanos();
 

@@ -35,6 +35,9 @@ final class Oracle {
     /** The figures of a page settle within this time of the first failure. */
     private static final int SETTLED_SECONDS = 70;
 
+    /** With the time to the next evaluation, a later report of a full disk comes over 45 s after its fault. */
+    private static final int LATE_DISK_SECONDS = 40;
+
     /** The counts reach the leader every 10 s, and a group waits for 5 s. */
     private static final int NOTICED_SECONDS = 22;
 
@@ -218,10 +221,10 @@ final class Oracle {
             int failing = fault.start() + fault.failureLag();
             int severe = failing + fault.severeAfter();
             boolean fresh = fault.severeAfter() == 0
-                    && (always(failing - GAP_SECONDS, failing, second -> isSeenHealthy(site, second))
+                    && (always(failing - gapSeconds(site, failing), failing, second -> isSeenHealthy(site, second))
                             || followsAnotherReason(fault));
             boolean worse = always(severe - SETTLED_SECONDS, severe, second -> isSeenMild(site, second));
-            int since = worse ? severe : fault.start();
+            int since = worse ? severe : earliestStart(fault, failing);
             if (fault.hurts(site)
                     && (fresh || worse)
                     && severe + DEADLINE_SECONDS <= fault.end()
@@ -235,6 +238,25 @@ final class Oracle {
                         .formatted(receiver, site, worse ? "became much worse" : "failed anew", severe));
             }
         }
+    }
+
+    /** The end of rare failures takes a whole window to prove. */
+    private int gapSeconds(String site, int failing) {
+        return IntStream.range(failing - TOGETHER_SECONDS, failing)
+                        .mapToDouble(second -> scenario.failedShare(site, second))
+                        .anyMatch(share -> share > 0 && share < 0.2)
+                ? TOGETHER_SECONDS
+                : GAP_SECONDS;
+    }
+
+    /** Failures that follow a fault which has not hurt yet look just like its late effect, which property 3 allows no second page. */
+    private int earliestStart(Fault fault, int failing) {
+        return faultsOf(fault.stack()).stream()
+                .filter(other -> other.kind() != Kind.LOG_FLOOD
+                        && other.isOn(failing)
+                        && other.start() + other.failureLag() >= failing)
+                .mapToInt(Fault::start)
+                .reduce(fault.start(), Math::min);
     }
 
     private static boolean always(int from, int to, IntPredicate condition) {
@@ -350,7 +372,10 @@ final class Oracle {
             boolean worsens = worsens(stack)
                     && (critical.indexOf(true) == 0
                             || critical.stream().filter(each -> each).count() == 2);
-            if (alerts.size() > (worsens ? 2 : 1) && !rose && isUndisturbed(stack)) {
+            // A disk that is reported this late looks just like one that fills during the outage, which has its own page.
+            boolean lateDisk = faultsOf(stack).stream()
+                    .anyMatch(fault -> fault.kind() == Kind.DISK_FULL && fault.alertLag() > LATE_DISK_SECONDS);
+            if (alerts.size() > 1 + (worsens ? 1 : 0) + (lateDisk ? 1 : 0) && !rose && isUndisturbed(stack)) {
                 violations.add("3: %s was woken by %d alerts for one fault of %s"
                         .formatted(inbox.name(), alerts.size(), stack.id()));
             }
