@@ -52,7 +52,8 @@ final class Incident {
         if (member.outage.isCounted()
                 && member.episode.hasDueNanos()
                 && !state.getVictim().isEmpty()
-                && members.stream().allMatch(other -> other == member || other.isEcho() || !other.episode.hasDueNanos())) {
+                && members.stream()
+                        .allMatch(other -> other == member || other.isEcho() || !other.episode.hasDueNanos())) {
             state.setVictim(member.outage.victim());
         }
     }
@@ -129,7 +130,7 @@ final class Incident {
                 : TrackLimits.RECOVERY_NANOS;
         long firedNanos = outage.episode.hasDueNanos() ? outage.episode.getDueNanos() : nowNanos;
         return (!echo || state.getOnsetNanos() - firedNanos < TrackLimits.AFTERMATH_NANOS)
-                && leading()
+                && Stream.concat(leading(), members.stream().filter(Member::isAboutToFire))
                         .anyMatch(
                                 member -> !member.isHealthy() || onset - member.episode.getHealthyNanos() < lateNanos);
     }
@@ -297,8 +298,10 @@ final class Incident {
 
     private void noteEndOfCause() {
         if (members.stream()
-                .anyMatch(member ->
-                        isAnchor(member) && member.episode.hasDueNanos() && !member.isHealthy() && !isLateEcho(member))) {
+                .anyMatch(member -> isAnchor(member)
+                        && member.episode.hasDueNanos()
+                        && !member.isHealthy()
+                        && !isLateEcho(member))) {
             state.clearCauseEndedNanos();
         } else if (!state.hasCauseEndedNanos()) {
             state.setCauseEndedNanos(nowNanos);
@@ -332,14 +335,16 @@ final class Incident {
 
     /** A victim that moves here without a new page has been paged with the share that it had there. */
     void keepShareOf(Incident left) {
-        boolean paged = !isOpening()
-                || members.stream()
-                        .anyMatch(member -> member.episode.getCulprit()
-                                && member.episode.hasDueNanos()
-                                && nowNanos - member.episode.getDueNanos() > TrackLimits.REPAIR_NANOS);
-        if (state.getShare() == 0 && paged && !left.state.hasShareNanos()) {
+        if (state.getShare() == 0 && (!isOpening() || hasPagedCulprit()) && !left.state.hasShareNanos()) {
             state.setShare(left.state.getShare()).setSeverest(left.state.getSeverest());
         }
+    }
+
+    private boolean hasPagedCulprit() {
+        return members.stream()
+                .anyMatch(member -> member.episode.getCulprit()
+                        && member.episode.hasDueNanos()
+                        && nowNanos - member.episode.getDueNanos() > TrackLimits.REPAIR_NANOS);
     }
 
     /** Follows the share of bad requests, and returns whether it has become much worse since it was steady. */
@@ -360,6 +365,10 @@ final class Incident {
             return rise >= TrackLimits.WORSE_SHARE;
         }
         state.setSeverest(members.stream().anyMatch(member -> member.outage.severest()));
+        // A culprit that has paged before it joins leaves no rise to page by.
+        if (steady && (!state.getSeverest() || hasPagedCulprit())) {
+            return false;
+        }
         if (state.getShare() == 0) {
             // Either onset may reach back to an earlier fault, so the later one counts.
             long onset = members.stream()

@@ -140,6 +140,10 @@ final class Member {
         return (outage.role() == Outage.Role.ECHO || outage.role() == Outage.Role.COMPONENT) && !episode.getCulprit();
     }
 
+    boolean isAboutToFire() {
+        return outage.isCounted() && isFailing() && !episode.hasDueNanos();
+    }
+
     boolean hasWaited() {
         return episode.hasDueNanos()
                 && nowNanos - episode.getDueNanos() >= outage.timing().waitNanos();

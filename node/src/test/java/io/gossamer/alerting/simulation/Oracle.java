@@ -223,7 +223,8 @@ final class Oracle {
             boolean fresh = fault.severeAfter() == 0
                     && (always(failing - gapSeconds(site, failing), failing, second -> isSeenHealthy(site, second))
                             || followsAnotherReason(fault));
-            boolean worse = always(severe - SETTLED_SECONDS, severe, second -> isSeenMild(site, second));
+            boolean worse = always(severe - SETTLED_SECONDS, severe, second -> isSeenMild(site, second))
+                    && !wasSevereInThisEpisode(site, severe);
             int since = worse ? severe : earliestStart(fault, failing);
             if (fault.hurts(site)
                     && (fresh || worse)
@@ -238,6 +239,12 @@ final class Oracle {
                         .formatted(receiver, site, worse ? "became much worse" : "failed anew", severe));
             }
         }
+    }
+
+    /** An outage that returns to the share with which it paged is no worse than its page said. */
+    private boolean wasSevereInThisEpisode(String site, int until) {
+        return IntStream.iterate(until - 1, second -> scenario.failedShare(site, second) > 0, second -> second - 1)
+                .anyMatch(second -> scenario.failedShare(site, second) > 0.5);
     }
 
     /** The end of rare failures takes a whole window to prove. */
@@ -372,7 +379,8 @@ final class Oracle {
             boolean worsens = worsens(stack)
                     && (critical.indexOf(true) == 0
                             || critical.stream().filter(each -> each).count() == 2);
-            // A disk that is reported this late looks just like one that fills during the outage, which has its own page.
+            // A disk that is reported this late looks just like one that fills during the outage, which has its own
+            // page.
             boolean lateDisk = faultsOf(stack).stream()
                     .anyMatch(fault -> fault.kind() == Kind.DISK_FULL && fault.alertLag() > LATE_DISK_SECONDS);
             if (alerts.size() > 1 + (worsens ? 1 : 0) + (lateDisk ? 1 : 0) && !rose && isUndisturbed(stack)) {
