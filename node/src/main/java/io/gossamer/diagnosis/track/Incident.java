@@ -219,7 +219,9 @@ final class Incident {
 
     /** Applies the latest measurements and diagnoses. Members that need another incident are removed. */
     void review() {
-        members.forEach(this::preferAsVictim);
+        if (members.stream().anyMatch(member -> member.isEcho() && isAnchor(member))) {
+            members.forEach(this::preferAsVictim);
+        }
         members.forEach(member -> member.episode.setCulprit(member.episode.getCulprit()
                 || (member.analysis().culprit()
                         && member.diagnosis().filter(this::isRecorded).isPresent())));
