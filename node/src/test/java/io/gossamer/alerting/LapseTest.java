@@ -2,12 +2,16 @@ package io.gossamer.alerting;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.aggregate.TargetEvidence;
+import io.gossamer.control.Commands;
 import io.gossamer.control.service.Decisions;
 import io.gossamer.detect.Verdict;
 import io.gossamer.notify.Message;
 import io.gossamer.notify.template.MessageModel;
 import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.proto.CloseAlertRequest;
+import io.gossamer.proto.TargetRecord;
+import io.gossamer.proto.TargetSummaryRecord;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -93,5 +97,36 @@ class LapseTest {
         world.runUntil(160);
 
         assertThat(world.transcript).containsExactly("5 a [FIRING] fault: x");
+    }
+
+    @Test
+    void aCriticalThresholdStaysOpenWhenItsTargetIsNoLongerMeasured() throws Exception {
+        NotificationWorld world = new NotificationWorld(
+                "route",
+                "{receiver: a}",
+                "thresholds",
+                "[{name: slow, target: api, rtt_above: 500ms, for: 0s, severity: critical}]");
+        TargetRecord target = TargetRecord.newBuilder()
+                .setName("api")
+                .setUrl("tcp://localhost:80")
+                .setFrom("all")
+                .setEveryNanos(10_000_000_000L)
+                .setTimeoutNanos(1_000_000_000L)
+                .build();
+        world.commit(stamp -> Commands.addTarget(stamp, target));
+        TargetSummaryRecord slow = TargetSummaryRecord.newBuilder()
+                .setSent(1)
+                .setTargetStateNanos(
+                        world.state.view().targets().get("api").getAt().getStateNanos())
+                .setRttNanosP50(700_000_000)
+                .build();
+        world.targets.put("api", List.of(new TargetEvidence(world.mesh.id("n1"), slow, 0)));
+        world.runUntil(10);
+        world.targets.clear();
+        world.runUntil(900);
+
+        assertThat(world.transcript)
+                .filteredOn(line -> line.endsWith("slow: api"))
+                .containsExactly("5 a [FIRING] slow: api");
     }
 }

@@ -164,6 +164,11 @@ final class Services {
                 .setPhase(AlertPhase.PHASE_FIRING)
                 .addNotifications(NotificationRecord.newBuilder().setReceiver("pager"))
                 .build();
+        return with(alert);
+    }
+
+    /** A replicated state with only this alert. */
+    static ControlView with(AlertRecord alert) {
         ControlState state = new ControlState(ControlLimits.SHIPPED, new Tally("control"));
         state.apply(
                 1,

@@ -3,8 +3,13 @@ package io.gossamer.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.gossamer.alerting.state.PaperMesh;
+import io.gossamer.control.ControlView;
+import io.gossamer.detect.Verdict;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.ServiceBaseline;
 import io.gossamer.proto.ServiceHealthReport.Silence;
+import io.gossamer.proto.StateMoment;
 import io.gossamer.proto.TraceSummary;
 import io.gossamer.topology.ServiceId;
 import io.opentelemetry.proto.trace.v1.Span.SpanKind;
@@ -177,6 +182,26 @@ class SymptomsTest {
         services.run(3600 + 300);
         assertThat(services.adopted).containsExactly(ServiceId.of("shop"));
         assertThat(services.assessment(ServiceRule.LATENCY)).isInstanceOf(Assessment.Adopted.class);
+        assertThat(latencyVerdict(ControlView.EMPTY)).isInstanceOf(Verdict.Lapsed.class);
+    }
+
+    @Test
+    void anHourWithoutRequestsIsNoRecovery() throws Exception {
+        services = new Services(Map.of());
+        AlertRecord page = Services.pagedFor("shop").open().firstEntry().getValue();
+        StateMoment longAgo = StateMoment.newBuilder().setWallUnixMillis(1).build();
+        ControlView unmeasured = Services.with(
+                page.toBuilder().setFiringAt(longAgo).setUnjudgedSince(longAgo).build());
+
+        assertThat(latencyVerdict(unmeasured)).isEqualTo(Verdict.lapsed("too few requests for an hour"));
+    }
+
+    private Verdict latencyVerdict(ControlView alerts) {
+        PaperMesh mesh = new PaperMesh("n1");
+        return new ServiceDetector(ServiceRule.LATENCY, services.config, services.monitor)
+                .judge(
+                        mesh.picture(mesh.id("n1"), mesh.id("n1"), alerts),
+                        ServiceId.of("shop").key());
     }
 
     @Test

@@ -207,6 +207,13 @@ class TargetAlertTest {
     }
 
     @Test
+    void aWitnessThatStaysQuietIsNoRecovery() {
+        lead(60, Optional.of(TargetReach.REACH_FAILS));
+        lead(700, Optional.empty());
+        assertThat(control.view().resolved()).extracting(AlertRecord::getLapsed).containsExactly(true);
+    }
+
+    @Test
     void aRemovedTargetsAlertIsOverForGood() {
         says("n1", TargetReach.REACH_FAILS, false);
         control.apply(
