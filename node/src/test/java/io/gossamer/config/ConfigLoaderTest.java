@@ -162,6 +162,7 @@ class ConfigLoaderTest {
                 "alerting:%n  rules:%n    alone: {parameters: {x: 3}}|3|unknown key",
                 "alerting:%n  webhooks: ['ftp://x/y']|2|expected a URL",
                 "alerting:%n  webhooks: [{name: a}]|2|has no url",
+                "alerting:%n  webhooks: [{url: 'http://a/b', headers: {Title: '{{title}}'}}]|2|only a receiver of the type webhook",
                 "membership:%n  suspicion_min: 20s|2|",
                 "raft:%n  election_timeout_max: 1s|2|25% above",
                 "network:%n  ports:%n    http: 7401|3|is already used",
