@@ -83,6 +83,13 @@ class KubernetesIT {
     }
 
     @Test
+    void noNetworkMaySendWithoutATokenByDefault() throws IOException {
+        assertThat(render().text())
+                .contains("anonymous_ingest: allow_from", "authentication: true")
+                .doesNotContain("allow_from:");
+    }
+
+    @Test
     void thePodsVolumesAreHiddenOnK0s() throws IOException {
         assertThat(render("--kube-version", "v1.30.0+k0s").text())
                 .contains("mountPath: \"/host/root/var/lib/k0s/kubelet/pods\"");

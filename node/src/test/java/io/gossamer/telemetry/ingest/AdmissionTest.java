@@ -76,6 +76,23 @@ class AdmissionTest {
     }
 
     @Test
+    void onKubernetesOnlyTheNodesPodsAreAdmitted(@TempDir Path directory) throws Exception {
+        TracingConfig config =
+                ConfigLoader.load(Optional.empty(), Map.of(), Map.of()).section(TracingConfig.SECTION);
+        IngestGate gate = new IngestGate(
+                () -> config,
+                new StoreHolder(directory, config::limits, new SystemClock(), () -> {}),
+                queue,
+                new IngestCounters(new SimpleMeterRegistry(), new SystemClock()),
+                () -> Optional.of(address -> address.getHostAddress().equals("10.244.1.7")));
+        Function<String, Caller> from =
+                address -> Caller.of(new InetSocketAddress(address, 1), new InetSocketAddress("192.0.2.1", 2));
+        gate.admit(from.apply("10.244.1.7")).release();
+        assertThatThrownBy(() -> gate.admit(from.apply("10.244.2.7")))
+                .hasMessageContaining("10.244.2.7 is not accepted");
+    }
+
+    @Test
     void theQueueIsBehindWhileARequestWaitsAndForAWhileAfterARefusal() {
         queue.admitAndSubmit("shop", 1, () -> true);
         assertThat(queue.isBehind()).isFalse();
