@@ -197,6 +197,33 @@ class DistributionIT {
         }
     }
 
+    /** As when JAVA_HOME names another Java than the one that the package's archives were written with. */
+    @Test
+    void aPackagedCommandWritesNoArchiveEvenIfNoneFits() throws Exception {
+        Path home = directory.resolve("package");
+        Files.createDirectories(home.resolve("lib/archives"));
+        try (var files = Files.newDirectoryStream(HOME.resolve("lib"))) {
+            for (Path file : files) {
+                Files.createSymbolicLink(home.resolve("lib").resolve(file.getFileName()), file);
+            }
+        }
+        Path launcher = Files.copy(
+                HOME.resolve("bin/gossamer"),
+                Files.createDirectory(home.resolve("bin")).resolve("gossamer"));
+        Path cache = Files.createDirectory(directory.resolve("cache"));
+
+        Outcome outcome =
+                run(with("GOSSAMER_CACHE_DIR", cache.toString()), List.of(launcher.toString(), "status", "--help"));
+
+        List<ProcessHandle> left = ProcessHandle.allProcesses()
+                .filter(process -> hasVariable(process, "GOSSAMER_CACHE_DIR=" + cache))
+                .toList();
+        left.forEach(ProcessHandle::destroy);
+        assertThat(outcome.code()).as(outcome.err()).isZero();
+        assertThat(left).as("processes that write an archive").isEmpty();
+        assertThat(cache).isEmptyDirectory();
+    }
+
     private static boolean hasVariable(ProcessHandle process, String assignment) {
         try {
             return Files.readString(Path.of("/proc/" + process.pid() + "/environ"), StandardCharsets.ISO_8859_1)
