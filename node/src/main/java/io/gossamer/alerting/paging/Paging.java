@@ -200,12 +200,12 @@ public final class Paging {
                         >= PagingLimits.SAME_OUTAGE_NANOS;
         boolean acknowledgedBefore =
                 other.hasAcknowledged() && other.getAcknowledged().getAt().getStateNanos() < victim.onsetNanos();
-        // An outage that has left its incident needs a page, also if the alert of its new one is muted.
+        // An outage that has left its incident needs a page, also if the alert of its new one is muted, or was sent for an earlier fault.
         boolean moved = !messages.isEmpty()
                 && !alert.getEpisode().getLeft().isEmpty()
-                && !related.explains(other, alert)
-                && messages.get(0).getQueuedAt().getStateNanos()
-                        < alert.getEpisode().getIncident().getOpenedNanos();
+                && alert.getEpisode().getIncident().getOpenedNanos()
+                                - messages.get(0).getQueuedAt().getStateNanos()
+                        > (related.explains(other, alert) ? PagingLimits.SITES_TOGETHER_NANOS : 0);
         return (moved && victim.usersAffected())
                 || (late && (victim.usersAffected() || acknowledgedBefore || !related.explains(other, alert)));
     }

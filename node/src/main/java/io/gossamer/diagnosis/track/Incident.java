@@ -337,14 +337,14 @@ final class Incident {
 
     /** A victim that moves here without a new page has been paged with the share that it had there. */
     void keepShareOf(Incident left) {
-        if (state.getShare() == 0 && (!isOpening() || hasPagedCulprit()) && !left.state.hasShareNanos()) {
+        if (state.getShare() == 0 && (!isOpening() || pagedCulprits().findAny().isPresent()) && !left.state.hasShareNanos()) {
             state.setShare(left.state.getShare()).setSeverest(left.state.getSeverest());
         }
     }
 
-    private boolean hasPagedCulprit() {
+    private Stream<Member> pagedCulprits() {
         return members.stream()
-                .anyMatch(member -> member.episode.getCulprit()
+                .filter(member -> member.episode.getCulprit()
                         && member.episode.hasDueNanos()
                         && nowNanos - member.episode.getDueNanos() > TrackLimits.REPAIR_NANOS);
     }
@@ -368,7 +368,7 @@ final class Incident {
         }
         state.setSeverest(members.stream().anyMatch(member -> member.outage.severest()));
         // A culprit that has paged before it joins leaves no rise to page by.
-        if (steady && (!state.getSeverest() || hasPagedCulprit())) {
+        if (steady && (!state.getSeverest() || pagedCulprits().anyMatch(culprit -> culprit.outage.severest()))) {
             return false;
         }
         if (state.getShare() == 0) {

@@ -224,7 +224,7 @@ final class Oracle {
                     && (always(failing - gapSeconds(site, failing), failing, second -> isSeenHealthy(site, second))
                             || followsAnotherReason(fault));
             boolean worse = always(severe - SETTLED_SECONDS, severe, second -> isSeenMild(site, second))
-                    && !wasSevereInThisEpisode(site, severe);
+                    && outage.stack().sites().stream().noneMatch(each -> wasSevereInThisEpisode(each, severe));
             int since = worse ? severe : earliestStart(fault, failing);
             if (fault.hurts(site)
                     && (fresh || worse)
@@ -241,7 +241,7 @@ final class Oracle {
         }
     }
 
-    /** An outage that returns to the share with which it paged is no worse than its page said. */
+    /** An incident whose worst site has paged with a high share becomes no worse than its page said. */
     private boolean wasSevereInThisEpisode(String site, int until) {
         return IntStream.iterate(until - 1, second -> scenario.failedShare(site, second) > 0, second -> second - 1)
                 .anyMatch(second -> scenario.failedShare(site, second) > 0.5);
