@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 
 /** Two sites that share only their nginx fail at about the same time. Each has its own program, and only the shop uses Redis. */
 @NullMarked
-@Tag("soak")
 class SharedProxyIT {
     /** The share of requests that fail is in the file `share` beside it. Both programs then log the same words. */
     private static final String APPLICATION = """
@@ -106,6 +105,7 @@ class SharedProxyIT {
     }
 
     @Test
+    @Tag("soak")
     void twoProgramsThatBreakWithinSecondsHaveTwoIncidents() throws IOException {
         fail("shopapp", 1, 7);
         fail("apiapp", 1, 0);
@@ -114,6 +114,7 @@ class SharedProxyIT {
     }
 
     @Test
+    @Tag("extended")
     void aStoppedStoreDoesNotExplainTheSiteThatNeverUsesIt() throws IOException {
         host.run("kill " + redis);
         fail("apiapp", 1, 0);
@@ -122,6 +123,7 @@ class SharedProxyIT {
     }
 
     @Test
+    @Tag("soak")
     void anAcknowledgedOutageThatBecomesMuchWorsePagesAfterAnotherHasComeAndGone() throws IOException {
         fail("apiapp", 0.4, 16);
         fail("shopapp", 1, 0);
