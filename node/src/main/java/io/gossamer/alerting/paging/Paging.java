@@ -200,7 +200,8 @@ public final class Paging {
                         >= PagingLimits.SAME_OUTAGE_NANOS;
         boolean acknowledgedBefore =
                 other.hasAcknowledged() && other.getAcknowledged().getAt().getStateNanos() < victim.onsetNanos();
-        // An outage that has left its incident needs a page, also if the alert of its new one is muted, or was sent for an earlier fault.
+        // An outage that has left its incident needs a page, also if the alert of its new one is muted, or was sent for
+        // an earlier fault.
         boolean moved = !messages.isEmpty()
                 && !alert.getEpisode().getLeft().isEmpty()
                 && alert.getEpisode().getIncident().getOpenedNanos()

@@ -337,7 +337,9 @@ final class Incident {
 
     /** A victim that moves here without a new page has been paged with the share that it had there. */
     void keepShareOf(Incident left) {
-        if (state.getShare() == 0 && (!isOpening() || pagedCulprits().findAny().isPresent()) && !left.state.hasShareNanos()) {
+        if (state.getShare() == 0
+                && (!isOpening() || pagedCulprits().findAny().isPresent())
+                && !left.state.hasShareNanos()) {
             state.setShare(left.state.getShare()).setSeverest(left.state.getSeverest());
         }
     }
