@@ -184,19 +184,21 @@ final class Diagnoses {
                 mesh.stateNanosOf(cause.sinceMillis()),
                 findings.foundForNanos(cause),
                 Mechanism.of(cause.suspect()).filter(Mechanism::isHard).isPresent(),
-                cause.ongoing()
-                        && cause.alarming()
-                        && !hasLostEvidence(cause, alert.getEpisode().getIncident()));
+                cause.ongoing() && cause.alarming() && !hasLostEvidence(cause, alert));
     }
 
     /** The sample of spans moves on, and a daemon that starts after its server has gone never learns of that. The fault then looks like another. */
-    private boolean hasLostEvidence(Cause cause, TrackedIncident incident) {
+    private boolean hasLostEvidence(Cause cause, AlertRecord alert) {
+        TrackedIncident incident = alert.getEpisode().getIncident();
         Optional<Mechanism> mechanism = Mechanism.of(cause.suspect());
         if (mechanism.isEmpty()) {
             return incident.hasCause() && mesh.picture().wallUnixMillis() - cause.sinceMillis() > SAMPLED_MILLIS;
         }
+        // State time stands still while there is no leader, so it cannot be compared with a daemon's start.
+        long noticedMillis = Math.max(
+                alert.getPendingAt().getWallUnixMillis(), alert.getEpisode().getNoticedUnixMillis());
         return mechanism.get().proof != Proof.STATE
                 && incident.getCause().getNodesList().stream()
-                        .anyMatch(node -> mesh.startedMillis(node) > mesh.unixMillisOf(incident.getOpenedNanos()));
+                        .anyMatch(node -> mesh.startedMillis(node) > noticedMillis);
     }
 }
