@@ -90,7 +90,7 @@ class InstallationIT {
         host.sh("apt-get install -y ./*.deb; echo GOSSAMER_JAVA_OPTS=-Xmx1k >/etc/default/gossamer");
 
         assertThat(host.sh("gossamer init --service 2>&1 || echo exit $?"))
-                .contains("its daemon has ended", "exit 1")
+                .contains("its daemon has ended", "exit 7")
                 .doesNotContain("Started the service");
     }
 
