@@ -223,8 +223,7 @@ final class Oracle {
             boolean fresh = fault.severeAfter() == 0
                     && (always(failing - gapSeconds(site, failing), failing, second -> isSeenHealthy(site, second))
                             || followsAnotherReason(fault));
-            boolean worse = always(severe - SETTLED_SECONDS, severe, second -> isSeenMild(site, second))
-                    && outage.stack().sites().stream().noneMatch(each -> wasSevereInThisEpisode(each, severe));
+            boolean worse = always(severe - SETTLED_SECONDS, severe, second -> isSeenMild(site, second));
             int since = worse ? severe : earliestStart(fault, failing);
             if (fault.hurts(site)
                     && (fresh || worse)
@@ -239,12 +238,6 @@ final class Oracle {
                         .formatted(receiver, site, worse ? "became much worse" : "failed anew", severe));
             }
         }
-    }
-
-    /** An incident whose worst site has paged with a high share becomes no worse than its page said. */
-    private boolean wasSevereInThisEpisode(String site, int until) {
-        return IntStream.iterate(until - 1, second -> scenario.failedShare(site, second) > 0, second -> second - 1)
-                .anyMatch(second -> scenario.failedShare(site, second) > 0.5);
     }
 
     /** The end of rare failures takes a whole window to prove. */
