@@ -73,6 +73,7 @@
               <compileSourceRoots>${project.build.directory}/generated-sources/protobuf</compileSourceRoots>
               <useIncrementalCompilation>true</useIncrementalCompilation>
               <proc>none</proc>
+              <debuglevel>lines,source</debuglevel>
               <compilerArgs combine.self="override">
                 <arg>-XDstringConcat=inline</arg>
               </compilerArgs>

@@ -27,7 +27,8 @@ import java.util.zip.ZipOutputStream;
  *
  * <p>A jar keeps a native library only if it is for this platform and has no extracted copy in lib/native. ICU loses its
  * locale data and dictionaries, 11 MB that converting host names does not need, and the 18 fonts that PdfFonts does not use go too.
- * So does a class for a newer Java that equals its only other version, and an index for Quarkus. All jars are left uncompressed.
+ * So does a class for a newer Java that equals its only other version, an index for Quarkus, and the messages of Google's APIs that
+ * come with gRPC's status. All jars are left uncompressed.
  */
 public final class StripNatives {
     private static final Pattern NATIVE = Pattern.compile(".*\\.(so|dll|jnilib|dylib|a)");
@@ -35,6 +36,8 @@ public final class StripNatives {
     private static final Pattern ICU_LOCALE_DATA =
             Pattern.compile("com/ibm/icu/impl/data/.*(\\.(res|brk|dict)|/(ucadata|unames)\\.icu)");
     private static final Pattern UNUSED_FONT = Pattern.compile(".*/dejavu/DejaVu(?!Sans(-Bold)?\\.).*\\.ttf");
+    private static final Pattern GOOGLE_APIS =
+            Pattern.compile("(com/)?google/(api|apps|cloud|geo|logging|longrunning|shopping|type)/.*");
     private static final Pattern VERSIONED = Pattern.compile("^META-INF/versions/\\d+/");
 
     public static void main(String[] args) throws IOException {
@@ -64,6 +67,7 @@ public final class StripNatives {
                     .map(entry -> entry.getName())
                     .filter(name -> ICU_LOCALE_DATA.matcher(name).matches()
                             || name.equals("META-INF/jandex.idx")
+                            || GOOGLE_APIS.matcher(name).matches()
                             || UNUSED_FONT.matcher(name).matches()
                             || (NATIVE.matcher(name).matches() && !isNeeded(name, extracted, architecture)))
                     .collect(Collectors.toCollection(HashSet::new));

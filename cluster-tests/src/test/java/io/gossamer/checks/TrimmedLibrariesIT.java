@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
@@ -94,6 +95,24 @@ class TrimmedLibrariesIT {
         }
         assertThat(icu).containsExactly("io/gossamer/text/HostNames");
         assertThat(mcp).containsExactly("io/gossamer/cli/mcp");
+    }
+
+    @Test
+    void nothingUsesTheMessagesOfGooglesApis() throws IOException {
+        Pattern dropped = Pattern.compile("com/google/(api|apps|cloud|geo|logging|longrunning|shopping|type)/");
+        for (String jar : LIB.toFile().list((directory, name) -> name.endsWith(".jar"))) {
+            try (ZipFile zip = new ZipFile(LIB.resolve(jar).toFile())) {
+                for (ZipEntry entry : Collections.list(zip.entries())) {
+                    if (entry.getName().endsWith(".class")
+                            && !dropped.matcher(entry.getName()).lookingAt()) {
+                        String code = new String(zip.getInputStream(entry).readAllBytes(), ISO_8859_1);
+                        assertThat(dropped.matcher(code).find())
+                                .as(entry.getName())
+                                .isFalse();
+                    }
+                }
+            }
+        }
     }
 
     @Test
