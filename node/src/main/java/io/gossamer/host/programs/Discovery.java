@@ -228,7 +228,9 @@ final class Discovery {
         Map<Object, Listening> byOwner = new LinkedHashMap<>();
         for (TcpSocket socket : network.listeners()) {
             Optional<ProcessEntry> owner = network.owner(socket);
-            if ((owner.isEmpty() || !owner.get().gone) && (ownNetwork || !DockerPorts.holds(socket, published))) {
+            if ((owner.isEmpty() || !owner.get().gone)
+                    && !network.isHeldBack(socket)
+                    && (ownNetwork || !DockerPorts.holds(socket, published))) {
                 Family family = owner.map(byMember::get).orElse(null);
                 byOwner.computeIfAbsent(
                                 family == null ? socket.localPort() : family.root(),

@@ -37,6 +37,8 @@ final class Network {
         final Set<Long> accepted = new HashSet<>();
     }
 
+    private static final int SYSTEMD_TRIES = 5;
+
     private final TcpSocket.Source source;
     private final boolean ofContainer;
     private final SocketUnits socketUnits;
@@ -58,6 +60,7 @@ final class Network {
     private Map<Call, Integer> calls = Map.of();
     private Set<HostAddress> addresses = Set.of();
     private boolean attributed;
+    private int unanswered;
     private int connectionReads;
 
     Network(TcpSocket.Source source, boolean ofContainer, SocketUnits socketUnits) {
@@ -148,8 +151,11 @@ final class Network {
                             ? List.of()
                             : found.possible().stream().map(Family::root).toList());
         }
-        findActivated(open);
-        for (TcpSocket socket : open) {
+        List<TcpSocket> asked = awaitsSystemd() && retry ? listeners : open;
+        if (retry || !awaitsSystemd()) {
+            findActivated(asked);
+        }
+        for (TcpSocket socket : asked) {
             activatedService(socket).ifPresent(service -> {
                 listenerOwners.put(
                         socket.inode(), SocketOwners.mainOf(service, families).map(Family::root));
@@ -159,15 +165,27 @@ final class Network {
         attributed = true;
     }
 
-    /** Asks systemd once about each listener of root that is its own or has no known owner. */
+    /** Asks systemd about each listener of root that is its own or has no known owner, until it has answered. */
     private void findActivated(List<TcpSocket> sockets) {
         List<TcpSocket> unclear = sockets.stream()
                 .filter(socket -> socket.uid() == 0 && !activated.containsKey(socket.inode()))
                 .filter(socket ->
                         owner(socket).filter(process -> process.pid != 1).isEmpty())
                 .toList();
-        Map<Integer, String> services = unclear.isEmpty() ? Map.of() : socketUnits.services();
-        unclear.forEach(socket -> activated.put(socket.inode(), services.getOrDefault(socket.localPort(), "")));
+        Optional<Map<Integer, String>> answer = unclear.isEmpty() ? Optional.of(Map.of()) : socketUnits.services();
+        unanswered = answer.isEmpty() ? unanswered + 1 : 0;
+        answer.ifPresent(services -> unclear.forEach(
+                socket -> activated.put(socket.inode(), services.getOrDefault(socket.localPort(), ""))));
+    }
+
+    private boolean awaitsSystemd() {
+        return unanswered > 0 && unanswered < SYSTEMD_TRIES;
+    }
+
+    /** A server keeps its first name, so a port of systemd is held back while its service may still become known. */
+    boolean isHeldBack(TcpSocket listener) {
+        return awaitsSystemd()
+                && owner(listener).filter(process -> process.pid == 1).isPresent();
     }
 
     Optional<String> activatedService(TcpSocket listener) {

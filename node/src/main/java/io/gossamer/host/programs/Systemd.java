@@ -75,12 +75,13 @@ final class Systemd implements UnitTracker.Manager {
     }
 
     /** See {@link SocketUnits}. */
-    static Map<Integer, String> socketServices() {
+    static Optional<Map<Integer, String>> socketServices() {
         try {
-            return SocketUnits.parse(systemctl(Stream.of("list-sockets", "--show-types", "--full", "--no-legend")));
+            return Optional.of(
+                    SocketUnits.parse(systemctl(Stream.of("list-sockets", "--show-types", "--full", "--no-legend"))));
         } catch (IOException e) {
             LOG.debug("Failed to list socket units, so their ports have no service's name", e);
-            return Map.of();
+            return Optional.empty();
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -41,6 +42,8 @@ final class FakeHost implements Exit.Source {
 
     /** What {@code systemctl list-sockets} prints. */
     String socketUnits = "";
+
+    boolean systemdAnswers = true;
 
     boolean kubernetesDown;
     String bootAfterRestart = "boot";
@@ -74,7 +77,7 @@ final class FakeHost implements Exit.Source {
                         .flatMap(List::stream)
                         .filter(socket -> (states & 1 << socket.state()) != 0)
                         .forEach(each),
-                () -> SocketUnits.parse(socketUnits));
+                () -> Optional.of(SocketUnits.parse(socketUnits)).filter(any -> systemdAnswers));
         tracker = new ServerTracker(
                 "db-1",
                 table,

@@ -49,6 +49,24 @@ class SocketOwnersTest {
     }
 
     @Test
+    void systemdIsAskedAgainIfItDidNotAnswer(@TempDir Path directory) throws IOException {
+        FakeHost host = new FakeHost(directory);
+        host.socketUnits = "[::]:4369 Stream mapper.socket port-mapper.service";
+        host.systemdAnswers = false;
+        host.process(1, "systemd", 0, "/init.scope");
+        host.listen(1, 0, 4369);
+        host.pass(2);
+        host.systemdAnswers = true;
+        host.pass(400);
+        assertThat(host.names()).containsExactly("port-mapper 4369");
+
+        host.systemdAnswers = false;
+        host.listen(1, 0, 79);
+        host.pass(400);
+        assertThat(host.names()).containsExactlyInAnyOrder("port-mapper 4369", "systemd 79");
+    }
+
+    @Test
     void aStoreDoesNotKeepThePortOfItsManager(@TempDir Path directory) throws IOException {
         FakeHost host = new FakeHost(directory);
         host.server(100, "patroni", 70, 8008);
