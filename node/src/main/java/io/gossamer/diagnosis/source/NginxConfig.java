@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ final class NginxConfig {
 
     private static final int BYTES_MAX = 8 << 20;
     private static final int DEPTH_MAX = 16;
+    private static final long SLACK_MILLIS = 1_000;
     private static final Pattern TOKEN = Pattern.compile(
             "#[^\\n]*+|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+'|[;{}]|(?:\\$\\{\\w++}|[^\\s;{}])++");
 
@@ -42,13 +44,17 @@ final class NginxConfig {
 
     private final Path main;
     private long bytesLeft = BYTES_MAX;
+    private long changedUnixMillis = Long.MIN_VALUE;
 
     private NginxConfig(Path main) {
         this.main = main;
     }
 
-    static Directive read(Path main) {
-        return new Directive(List.of("main"), new NginxConfig(main).include(main.toString(), 0));
+    /** Empty if a file has changed since nginx loaded it. */
+    static Optional<Directive> read(Path main, long loadedUnixMillis) {
+        NginxConfig config = new NginxConfig(main);
+        Directive read = new Directive(List.of("main"), config.include(main.toString(), 0));
+        return config.changedUnixMillis > loadedUnixMillis + SLACK_MILLIS ? Optional.empty() : Optional.of(read);
     }
 
     private List<Directive> include(String pattern, int depth) {
@@ -60,6 +66,8 @@ final class NginxConfig {
                 if (!Files.isRegularFile(file) || bytesLeft < 0 || depth > DEPTH_MAX) {
                     throw new IOException("beyond the limits");
                 }
+                changedUnixMillis = Math.max(
+                        changedUnixMillis, Files.getLastModifiedTime(file).toMillis());
                 String text = new String(Files.readAllBytes(file), UTF_8);
                 found.addAll(block(
                         TOKEN.matcher(text).results().map(MatchResult::group).iterator(), depth));

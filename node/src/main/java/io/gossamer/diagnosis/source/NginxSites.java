@@ -1,14 +1,9 @@
 package io.gossamer.diagnosis.source;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.gossamer.diagnosis.source.NginxConfig.Directive;
 import io.gossamer.services.requests.AccessLogs;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.Entity;
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,8 +24,6 @@ import java.util.stream.Stream;
  */
 public final class NginxSites implements Function<String, Set<Entity>> {
     private static final long FRESH_MILLIS = 30_000;
-    private static final String DEFAULT_CONFIG = "/etc/nginx/nginx.conf";
-    private static final Pattern MASTER = Pattern.compile("(?s)nginx: master process(?:.*? -c (/[^\\s\\x00]+))?.*");
     private static final Pattern PASS = Pattern.compile("(proxy|fastcgi|uwsgi|scgi|grpc)_pass");
     private static final Pattern ADDRESS = Pattern.compile(
             "(?:(\\w+)://)?(?:unix:(/[^:$]+)(?::.*)?|(?:\\[([\\p{XDigit}:]+)]|([\\w.-]+))(?::(\\d{1,5}))?(?:/.*|\\$(?:request_)?uri.*)?)");
@@ -60,8 +53,13 @@ public final class NginxSites implements Function<String, Set<Entity>> {
     private Map<String, Set<Entity>> read() {
         Map<String, Set<Entity>> found = new HashMap<>();
         Set<String> unknown = new HashSet<>();
-        for (String file : configFiles()) {
-            for (Directive http : named(NginxConfig.read(Path.of(file)), "http").toList()) {
+        for (NginxMaster master : NginxMaster.find(proc, clock.wallMillis())) {
+            Optional<Directive> config = NginxConfig.read(master.config(), master.loadedUnixMillis());
+            if (config.isEmpty()) {
+                // Until it reloads, nginx goes on as before.
+                return bySite;
+            }
+            for (Directive http : named(config.get(), "http").toList()) {
                 for (Directive server : named(http, "server").toList()) {
                     List<Optional<Entity>> upstreams = upstreams(server, http);
                     for (String site : sites(server, http)) {
@@ -74,32 +72,6 @@ public final class NginxSites implements Function<String, Set<Entity>> {
         }
         found.keySet().removeAll(unknown);
         return found;
-    }
-
-    private Set<String> configFiles() {
-        Set<String> files = new LinkedHashSet<>();
-        try (DirectoryStream<Path> processes = Files.newDirectoryStream(proc, "[0-9]*")) {
-            for (Path process : processes) {
-                Matcher master = MASTER.matcher(title(process));
-                if (master.matches()) {
-                    files.add(master.group(1) == null ? DEFAULT_CONFIG : master.group(1));
-                }
-            }
-        } catch (IOException notLinux) {
-            files.add(DEFAULT_CONFIG);
-        }
-        return files;
-    }
-
-    /** Another program's command line may block its reader, so the name is checked first. */
-    private static String title(Path process) {
-        try {
-            return new String(Files.readAllBytes(process.resolve("comm")), UTF_8).equals("nginx\n")
-                    ? new String(Files.readAllBytes(process.resolve("cmdline")), UTF_8)
-                    : "";
-        } catch (IOException ended) {
-            return "";
-        }
     }
 
     private static Stream<Directive> named(Directive parent, String name) {

@@ -7,6 +7,8 @@ import io.gossamer.topology.Entity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,14 +19,25 @@ class NginxSitesTest {
     @TempDir
     private Path directory;
 
+    private final ManualClock clock = new ManualClock();
+
     private void write(String name, String text) throws IOException {
         Files.createDirectories(directory.resolve(name).getParent());
         Files.writeString(directory.resolve(name), text);
+        Files.setLastModifiedTime(directory.resolve(name), FileTime.fromMillis(clock.wallMillis()));
+    }
+
+    private void startWorker(int secondsAgo) throws IOException {
+        write("proc/uptime", "1000.00 0.00\n");
+        write("proc/8/comm", "nginx\n");
+        write("proc/8/cmdline", "nginx: worker process\0");
+        write("proc/8/stat", "8 (nginx) S 7" + " 0".repeat(17) + " " + (1_000 - secondsAgo) * 100 + " 0\n");
     }
 
     private NginxSites withShop(String directives) throws IOException {
         write("proc/7/comm", "nginx\n");
         write("proc/7/cmdline", "nginx: master process nginx -g daemon on; -c " + directory + "/nginx.conf\0\0");
+        startWorker(0);
         write("nginx.conf", """
                 events {}
                 http {
@@ -44,7 +57,7 @@ class NginxSitesTest {
                     location ~ "^/[a-z]{2}/" { %s }
                 }
                 """.formatted(directives));
-        return new NginxSites("n1", directory.resolve("proc"), new ManualClock());
+        return new NginxSites("n1", directory.resolve("proc"), clock);
     }
 
     @ParameterizedTest
@@ -62,6 +75,31 @@ class NginxSitesTest {
 
         assertThat(sites.apply("shop")).containsExactly(Entity.endpoint("n1", address, port));
         assertThat(sites.apply("")).containsExactly(Entity.endpoint("n1", "127.0.0.1", 3031));
+    }
+
+    @Test
+    void anEditCountsOnlyOnceNginxHasLoadedIt() throws IOException {
+        NginxSites sites = withShop("proxy_pass http://app1;");
+        assertThat(sites.apply("shop")).containsExactly(Entity.endpoint("n1", "app1", 80));
+
+        clock.advance(Duration.ofMinutes(1).toNanos());
+        NginxSites startedLater = withShop("proxy_pass http://app2;");
+        startWorker(60);
+        assertThat(sites.apply("shop")).containsExactly(Entity.endpoint("n1", "app1", 80));
+        assertThat(startedLater.apply("shop")).isEmpty();
+
+        clock.advance(Duration.ofMinutes(1).toNanos());
+        startWorker(0);
+        assertThat(sites.apply("shop")).containsExactly(Entity.endpoint("n1", "app2", 80));
+    }
+
+    @Test
+    void aRelativePathSaysNothingAboutTheDefaultFile() throws IOException {
+        withShop("");
+        assertThat(NginxMaster.find(directory.resolve("proc"), 0)).hasSize(1);
+
+        write("proc/7/cmdline", "nginx: master process nginx -p . -c nginx.conf\0");
+        assertThat(NginxMaster.find(directory.resolve("proc"), 0)).isEmpty();
     }
 
     @Test
