@@ -39,7 +39,7 @@ class CallPagingIT {
     @Tag("extended")
     void aFullStoreAndALockedOneEachPageWithTheirReason() throws IOException {
         try (IsolatedHost host = new IsolatedHost("redis-server", "pgbench", "python3", "curl")) {
-            host.start(6379, "redis-server --bind 127.0.0.1 --save '' --dir /mnt");
+            OutageSequenceIT.startRedis(host);
             host.run(POSTGRESQL);
             host.run(
                     IsolatedHost.as(65_534) + GOSSAMER

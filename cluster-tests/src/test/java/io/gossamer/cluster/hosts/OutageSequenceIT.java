@@ -40,6 +40,13 @@ class OutageSequenceIT {
             nginx -c /mnt/nginx.conf
             """;
 
+    /** Returns its pid once it answers, because redis-cli ends at a refused connection. */
+    static String startRedis(IsolatedHost host) throws IOException {
+        String pid = host.start(6379, "redis-server --bind 127.0.0.1 --save '' --dir /mnt");
+        Await.until("Redis", 60, () -> host.attempt("redis-cli ping").text().contains("PONG"));
+        return pid;
+    }
+
     static void watch(IsolatedHost host) throws IOException {
         host.write("/mnt/web.yaml", """
                 calls: {observe: true}
@@ -101,7 +108,7 @@ class OutageSequenceIT {
     @Tag("extended")
     void aFullRedisThatHangsAfterItsRepairPagesAgainAndAMaintenanceMutesIt() throws IOException {
         try (IsolatedHost host = new IsolatedHost("redis-server", "python3", "curl")) {
-            String redis = host.start(6379, "redis-server --bind 127.0.0.1 --save '' --dir /mnt");
+            String redis = startRedis(host);
             watch(host);
             host.start(7000, "redis-cli -r 9000 -i 0.1 set order 1");
             awaitUsualCalls(host, 1, 120);
@@ -162,7 +169,7 @@ class OutageSequenceIT {
     @Tag("soak")
     void twoUnconnectedStoresHaveTwoIncidentsAndAShortStopWakesNobody() throws IOException {
         try (IsolatedHost host = new IsolatedHost("redis-server", "pgbench", "python3", "curl")) {
-            String redis = host.start(6379, "redis-server --bind 127.0.0.1 --save '' --dir /mnt");
+            String redis = startRedis(host);
             host.run(CallPagingIT.POSTGRESQL);
             watch(host);
             host.start(7000, "redis-cli -r 9000 -i 0.1 set order 1");
