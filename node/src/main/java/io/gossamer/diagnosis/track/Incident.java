@@ -335,58 +335,25 @@ final class Incident {
         return member.isEcho() && member.episode.getOnsetNanos() > state.getOnsetNanos();
     }
 
-    /** A victim that moves here without a new page has been paged with the share that it had there. */
-    void keepShareOf(Incident left) {
-        if (state.getShare() == 0
-                && (!isOpening() || pagedCulprits().findAny().isPresent())
-                && !left.state.hasShareNanos()) {
-            state.setShare(left.state.getShare()).setSeverest(left.state.getSeverest());
-        }
-    }
-
-    private Stream<Member> pagedCulprits() {
-        return members.stream()
-                .filter(member -> member.episode.getCulprit()
-                        && member.episode.hasDueNanos()
-                        && nowNanos - member.episode.getDueNanos() > TrackLimits.REPAIR_NANOS);
-    }
-
-    /** Follows the share of bad requests, and returns whether it has become much worse since it was steady. */
+    /** Follows each victim's share of bad requests, and returns whether one has become much worse since its last page. */
     boolean hasWorsened() {
-        boolean hasSites = members.stream().anyMatch(member -> member.outage.role() == Role.SITE);
-        double share = members.stream()
-                .filter(member -> member.isFailing() && (!hasSites || member.outage.role() == Role.SITE))
-                .mapToDouble(member -> member.outage.measured().share())
-                .max()
-                .orElse(0);
-        if (share == 0) {
-            return false;
-        }
-        double rise = share - state.getShare();
-        boolean steady = state.getShare() > 0 && !state.hasShareNanos();
         // Below the highest severity, it pages again by its rise.
-        if (steady && state.getSeverest()) {
-            return rise >= TrackLimits.WORSE_SHARE;
-        }
-        state.setSeverest(members.stream().anyMatch(member -> member.outage.severest()));
-        // A culprit that has paged before it joins leaves no rise to page by.
-        if (steady && (!state.getSeverest() || pagedCulprits().anyMatch(culprit -> culprit.outage.severest()))) {
-            return false;
-        }
-        if (state.getShare() == 0) {
-            // Either onset may reach back to an earlier fault, so the later one counts.
-            long onset = members.stream()
-                    .filter(member -> member.isFailing() && member.outage.isCounted())
-                    .mapToLong(member -> member.episode.getOnsetNanos())
-                    .min()
-                    .orElse(nowNanos);
-            long steadyNanos = Math.max(onset, state.getOnsetNanos()) + TrackLimits.STEADY_NANOS;
-            state.setShare(share).setShareNanos(Math.min(nowNanos, steadyNanos));
-        } else if (rise >= TrackLimits.RISING_SHARE) {
-            state.setShare(share).setShareNanos(nowNanos);
-        } else if (!steady && nowNanos - state.getShareNanos() >= TrackLimits.STEADY_NANOS) {
-            state.setShare(Math.max(state.getShare(), share)).clearShareNanos();
-        }
-        return false;
+        boolean couldRise = !state.getSeverest();
+        state.setSeverest(!couldRise || members.stream().anyMatch(member -> member.outage.severest()));
+        boolean paging = couldRise && state.getSeverest() && members.stream().noneMatch(this::hasPagedAsCulprit);
+        boolean hasSites = members.stream().anyMatch(member -> member.outage.role() == Role.SITE);
+        List<Member> victims = members.stream()
+                .filter(member -> member.isFailing() && (!hasSites || member.outage.role() == Role.SITE))
+                .toList();
+        victims.forEach(victim -> victim.followShare(state.getOnsetNanos(), paging));
+        return !couldRise && victims.stream().anyMatch(Member::isMuchWorse);
+    }
+
+    /** A culprit that has paged before it joins leaves no rise to page by. */
+    private boolean hasPagedAsCulprit(Member member) {
+        return member.episode.getCulprit()
+                && member.outage.severest()
+                && member.episode.hasDueNanos()
+                && nowNanos - member.episode.getDueNanos() > TrackLimits.REPAIR_NANOS;
     }
 }

@@ -106,6 +106,26 @@ final class Member {
                         .orElse(!episode.getFormer().hasCause());
     }
 
+    /** Records the share of bad requests while the outage builds up, and when a page tells of its rise. */
+    void followShare(long incidentOnsetNanos, boolean paging) {
+        double share = outage.measured().share();
+        if (episode.getShare() == 0) {
+            if (share > 0) {
+                // Either onset may reach back to an earlier fault, so the later one counts.
+                long steadyNanos = Math.max(episode.getOnsetNanos(), incidentOnsetNanos) + TrackLimits.STEADY_NANOS;
+                episode.setShare(share).setShareNanos(Math.min(nowNanos, steadyNanos));
+            }
+        } else if (share - episode.getShare() >= TrackLimits.RISING_SHARE && (paging || episode.hasShareNanos())) {
+            episode.setShare(share).setShareNanos(nowNanos);
+        } else if (episode.hasShareNanos() && nowNanos - episode.getShareNanos() >= TrackLimits.STEADY_NANOS) {
+            episode.setShare(Math.max(episode.getShare(), share)).clearShareNanos();
+        }
+    }
+
+    boolean isMuchWorse() {
+        return outage.measured().share() - episode.getShare() >= TrackLimits.WORSE_SHARE;
+    }
+
     Outage.Analysis analysis() {
         return analysis;
     }

@@ -109,7 +109,6 @@ public final class Track {
         List<Member> pending =
                 free.stream().filter(member -> !member.episode.hasDueNanos()).toList();
         free.removeAll(pending);
-        List<Member> due = List.copyOf(free);
         // Each outage that is placed may bring in others.
         boolean placed = true;
         while (placed) {
@@ -124,17 +123,6 @@ public final class Track {
                         member.episode.getExpected() || member.diagnosis().isEmpty() || !join(member))
                 .forEach(this::await);
         incidents.forEach(Incident::rediagnose);
-        due.forEach(this::carryShare);
-    }
-
-    private void carryShare(Member moved) {
-        for (Incident left : incidents) {
-            if (left.state.getKey().equals(moved.episode.getLeft())) {
-                incidents.stream()
-                        .filter(incident -> incident.members.contains(moved))
-                        .forEach(incident -> incident.keepShareOf(left));
-            }
-        }
     }
 
     private void await(Member member) {
