@@ -172,6 +172,7 @@ final class Incident {
         long lateNanos =
                 outage.outage.role() == Role.ECHO ? outage.outage.timing().lookBackNanos() : 0;
         return outage.episode.getOnsetNanos() - lateNanos <= state.getOpenedNanos()
+                && (outage.isEcho() || !outage.hadWaitedBy(state.getOnsetNanos()))
                 && members.stream().anyMatch(outage::sharesCallWith);
     }
 

@@ -120,6 +120,18 @@ final class Member {
         } else if (episode.hasShareNanos() && nowNanos - episode.getShareNanos() >= TrackLimits.STEADY_NANOS) {
             episode.setShare(Math.max(episode.getShare(), share)).clearShareNanos();
         }
+        followEasing(share);
+    }
+
+    /** Trouble that has been much milder for a while can become much worse again. It counts once, so that swings stop paging. */
+    private void followEasing(double share) {
+        if (episode.getEased() || share == 0 || episode.getShare() - share < TrackLimits.WORSE_SHARE) {
+            episode.clearMilderNanos();
+        } else if (!episode.hasMilderNanos()) {
+            episode.setMilderNanos(nowNanos);
+        } else if (nowNanos - episode.getMilderNanos() >= TrackLimits.STEADY_NANOS) {
+            episode.setShare(share).setEased(true);
+        }
     }
 
     boolean isMuchWorse() {
@@ -165,8 +177,12 @@ final class Member {
     }
 
     boolean hasWaited() {
+        return hadWaitedBy(nowNanos);
+    }
+
+    boolean hadWaitedBy(long nanos) {
         return episode.hasDueNanos()
-                && nowNanos - episode.getDueNanos() >= outage.timing().waitNanos();
+                && nanos - episode.getDueNanos() >= outage.timing().waitNanos();
     }
 
     /** Whether its requests reach the other's victim or the reverse, or an analysis suspects one component of both. */
