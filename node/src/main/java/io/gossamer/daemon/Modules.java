@@ -38,6 +38,7 @@ import io.gossamer.daemon.status.OverviewModule;
 import io.gossamer.daemon.status.QuarantineModule;
 import io.gossamer.daemon.status.SelfHealthModule;
 import io.gossamer.daemon.status.StatusModule;
+import io.gossamer.diagnosis.BriefingModule;
 import io.gossamer.diagnosis.DiagnosisModule;
 import io.gossamer.diagnosis.EvidenceModule;
 import io.gossamer.diagnosis.LastMinutesModule;
@@ -331,6 +332,7 @@ final class Modules implements AutoCloseable {
                 changes.log(),
                 history,
                 topology));
+        add(new BriefingModule(context, diagnosis));
         hostWatch.copyProgramsTo(mirror);
         add(new LastMinutesModule(context, membership, mirror, alerting.detectors()));
         // It is closed before the stores that it reads.

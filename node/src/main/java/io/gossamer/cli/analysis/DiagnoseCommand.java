@@ -14,6 +14,8 @@ import io.gossamer.cli.output.Style;
 import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
 import io.gossamer.proto.AnalysisGrpc;
+import io.gossamer.proto.BriefingRequest;
+import io.gossamer.proto.BriefingsGrpc;
 import io.gossamer.proto.DiagnoseReply;
 import io.gossamer.proto.DiagnoseRequest;
 import io.gossamer.proto.DiagnosisGrpc;
@@ -44,7 +46,7 @@ import picocli.CommandLine.Parameters;
         preprocessor = DiagnoseCommand.TimeOrAddress.class,
         description = {
             "Rank the likely causes of a fault, across services, hosts and the network.",
-            "Covers the last 5 minutes by default.",
+            "Covers the last 5 minutes by default, and then lists what differs from the usual in the last minute.",
             "",
             "Examples:",
             "  gossamer diagnose",
@@ -156,7 +158,27 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
                 reply.getRootCauseBuilder().setSummary("Services were not examined: " + failed.getMessage());
             }
         }
+        if (node.isEmpty() && service.isEmpty()) {
+            addBriefing(mesh, causes.build(), reply);
+        }
         return reply.build();
+    }
+
+    private void addBriefing(MeshClient mesh, RootCauseRequest times, DiagnoseReply.Builder reply) {
+        BriefingRequest.Builder request =
+                BriefingRequest.newBuilder().setStart(times.getStart()).setEnd(times.getEnd());
+        if (times.hasBaselineStart()) {
+            request.setUsualStart(times.getBaselineStart());
+        }
+        if (times.hasBaselineEnd()) {
+            request.setUsualEnd(times.getBaselineEnd());
+        }
+        try {
+            reply.setBriefing(
+                    mesh.call(BriefingsGrpc.getBriefingMethod(), request.build(), atLeast(Duration.ofSeconds(25))));
+        } catch (CommandException failed) {
+            reply.getBriefingBuilder().addUnseen(String.valueOf(failed.getMessage()));
+        }
     }
 
     private static Optional<Timestamp> parse(String option, String text, Instant now) {
@@ -172,6 +194,15 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
 
     @Override
     protected void page(DiagnoseReply reply, Page page) {
+        printCauses(reply, page);
+        if (reply.getBriefing().hasEnd()) {
+            BriefingPrinter.print(reply.getBriefing(), page.blank());
+        } else {
+            reply.getBriefing().getUnseenList().forEach(why -> page.line("There is no briefing: " + why));
+        }
+    }
+
+    private void printCauses(DiagnoseReply reply, Page page) {
         RootCauseReply causes = reply.getRootCause();
         boolean withoutTracing =
                 causes.hasStart() && !causes.hasBaselineStart() && causes.getTraces() + causes.getSuspectsCount() == 0;

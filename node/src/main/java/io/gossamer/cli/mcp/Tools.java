@@ -46,6 +46,15 @@ final class Tools {
                     List.of(ItemList.first("incidents", "the most urgent")),
                     "Pass an id, or leave out all."),
             new Tool(
+                    "briefing",
+                    BriefingQuery::new,
+                    "Lists in at most 40 lines what differs from the usual: failing, slow and stopped calls, new log lines, changes"
+                            + " and limits, and the calls that are as usual. Each line is a measurement. Use it to judge a cause"
+                            + " yourself, also when nothing alerts.",
+                    List.of(since("1 minute before until"), UNTIL),
+                    List.of(ItemList.first("lines", "the first")),
+                    "Use a shorter range."),
+            new Tool(
                     "diagnose",
                     DiagnoseCommand::new,
                     "Ranks the likely causes of what got worse in a range, across services, hosts and the network, by comparing"

@@ -23,6 +23,8 @@ public final class RpcRegistry {
     private final Map<String, Rpc<?, ?>> rpcs = new LinkedHashMap<>();
     private final List<ToLongFunction<Message>> sizeEstimates = new ArrayList<>();
 
+    private final LocalReads reads = new LocalReads();
+
     private ChangeObserver changes = (rpc, request, caller, failure) -> {};
 
     /** Sees each finished call that needs a changing permission, before its reply is sent. Must not block. */
@@ -49,6 +51,13 @@ public final class RpcRegistry {
             MethodDescriptor<Q, A> method, Permission permission, BiFunction<Q, Caller, CompletableFuture<A>> handler) {
         Rpc.Unary<Q, A> rpc = new Rpc.Unary<>(method, permission, handler);
         add(permission.isChange() ? observed(rpc) : rpc);
+        if (permission == Permission.READ) {
+            reads.add(method, request -> rpc.call(request, Caller.of(null, null)));
+        }
+    }
+
+    public LocalReads reads() {
+        return reads;
     }
 
     private <Q extends Message, A extends Message> Rpc.Unary<Q, A> observed(Rpc.Unary<Q, A> rpc) {

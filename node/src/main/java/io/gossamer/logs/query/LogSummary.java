@@ -23,6 +23,7 @@ import io.gossamer.telemetry.ingest.LogBacklog;
 import io.gossamer.telemetry.query.PageTokens;
 import io.gossamer.telemetry.query.QueryRun;
 import io.gossamer.telemetry.query.Templates;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,7 @@ final class LogSummary {
     /** Bounds the memory of one count. Records of further patterns are counted, but not listed. */
     private static final int PATTERNS_MAX = 5_000;
 
+    private static final int NODES_MAX = 8;
     private static final int STEPS_MAX = 120;
     private static final long[] STEP_SECONDS = {5, 10, 30, 60, 120, 300, 600, 1_800, 3_600, 7_200, 21_600, 86_400};
 
@@ -52,6 +54,7 @@ final class LogSummary {
         long lastNanos = -1;
         String severity = "";
         String pattern = "";
+        final List<String> nodes = new ArrayList<>(0);
 
         void add(long count, long first, long last, String itsSeverity, String text) {
             records += count;
@@ -112,6 +115,10 @@ final class LogSummary {
         read.getLogSummaryBuilder().setFilter(request).setStepNanos(sum.stepNanos);
         LogRound.ask(run, run.stores(), read).forEach((node, reply) -> {
             sum.add(reply.getLogSummary());
+            reply.getLogSummary().getPatternsList().stream()
+                    .map(pattern -> sum.tallyOf(pattern).nodes)
+                    .filter(nodes -> nodes.size() < NODES_MAX)
+                    .forEach(nodes -> nodes.add(node));
             if (reply.getTruncated()) {
 
                 run.warn(
@@ -248,7 +255,7 @@ final class LogSummary {
             count(Timestamps.toNanos(step.getStart()), step.getRecords(), step.getWarnings(), step.getErrors());
         }
         for (LogPattern pattern : part.getPatternsList()) {
-            patterns.computeIfAbsent(new Key(pattern.getService(), pattern.getId()), first -> new Tally())
+            tallyOf(pattern)
                     .add(
                             pattern.getRecords(),
                             Timestamps.toNanos(pattern.getFirst()),
@@ -256,6 +263,10 @@ final class LogSummary {
                             pattern.getSeverity(),
                             pattern.getText());
         }
+    }
+
+    private Tally tallyOf(LogPattern pattern) {
+        return patterns.computeIfAbsent(new Key(pattern.getService(), pattern.getId()), first -> new Tally());
     }
 
     private void count(long nanos, long all, long warnings, long errors) {
@@ -297,6 +308,7 @@ final class LogSummary {
                 .setSeverity(tally.severity)
                 .setText(tally.pattern)
                 .setRecords(tally.records)
+                .addAllNodes(tally.nodes.stream().sorted().toList())
                 .setFirst(Timestamps.fromNanos(tally.firstNanos))
                 .setLast(Timestamps.fromNanos(tally.lastNanos))
                 .build();

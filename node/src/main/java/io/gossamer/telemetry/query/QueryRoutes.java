@@ -92,6 +92,7 @@ public final class QueryRoutes {
                 .onEventLoop()
                 .endsWithClient()
                 .serves(Operation.json(method));
+        registry.rpcs().reads().add(method, request -> submit(lanes.apply(request), budget -> handler.apply(request)));
     }
 
     private <Q extends Message, A extends Message> CompletableFuture<HttpReply> serve(
