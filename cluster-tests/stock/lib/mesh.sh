@@ -57,3 +57,13 @@ start_mesh() {
     done
     await 120 "the mesh to accept its receiver" add_receiver
 }
+
+# diagnose NAME: saves what the mesh says now, with the figures behind its briefing. A fault may have taken the first host.
+diagnose() {
+    local host
+    if "$rehearsal"; then return; fi
+    mkdir -p "$logs/../briefings"
+    for host in "${mesh_hosts[@]}"; do
+        if cli "$host" diagnose --why -o json >"$logs/../briefings/$1.json"; then return; fi
+    done
+}

@@ -1,5 +1,6 @@
 package io.gossamer.lab.stock;
 
+import io.gossamer.text.Escape;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,6 +22,9 @@ final class ApplicationRun {
 
     /** Beyond this share of processor time taken by a hypervisor, healthy requests become slow too. */
     private static final int STOLEN_PERCENT_MAX = 10;
+
+    /** A first page is usually sent by then. */
+    private static final long BRIEFING_MILLIS = 45_000;
 
     private final String application;
     private final StockLab.Settings settings;
@@ -118,8 +122,11 @@ final class ApplicationRun {
                 onMs = Long.parseLong(Files.readString(mark).strip());
             }
             writeTruth(site.place(scenario.truth(onMs, 0, 0)));
-            sleepUntil(onMs
-                    + Math.min(scenario.seconds() * 1000L, settings.faultMax().toMillis()));
+            long endMs = onMs
+                    + Math.min(scenario.seconds() * 1000L, settings.faultMax().toMillis());
+            sleepUntil(Math.min(onMs + BRIEFING_MILLIS, endMs));
+            step("diagnose " + Escape.shell(scenario.name()) + " || true");
+            sleepUntil(endMs);
             step(site.script(scenario.verify()));
         } catch (StepFailure failure) {
             problem(scenario.name() + " is not scored: " + failure.getMessage());

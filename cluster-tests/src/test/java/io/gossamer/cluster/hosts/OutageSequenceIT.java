@@ -134,6 +134,9 @@ class OutageSequenceIT {
             assertThat(pages(host)).hasSize(1);
             host.run(GOSSAMER + "maintenance web --end");
             assertThat(summary(awaitPage(host, 2))).contains("frozen").doesNotContain("OOM");
+            assertThat(host.run(GOSSAMER + "diagnose --since 3m"))
+                    .containsPattern("• redis-cli on web → Redis on web: \\d+ of \\d+ calls failed.*OOM")
+                    .doesNotContainPattern("As usual.*Redis");
         }
     }
 

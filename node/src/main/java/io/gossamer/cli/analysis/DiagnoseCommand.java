@@ -165,8 +165,10 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
     }
 
     private void addBriefing(MeshClient mesh, RootCauseRequest times, DiagnoseReply.Builder reply) {
-        BriefingRequest.Builder request =
-                BriefingRequest.newBuilder().setStart(times.getStart()).setEnd(times.getEnd());
+        BriefingRequest.Builder request = BriefingRequest.newBuilder()
+                .setStart(times.getStart())
+                .setEnd(times.getEnd())
+                .setSnapshot(why);
         if (times.hasBaselineStart()) {
             request.setUsualStart(times.getBaselineStart());
         }

@@ -35,11 +35,13 @@ final class CallChecks {
                         .toList();
     }
 
-    /** Whether nearly all outcomes were seen, and there is a usual to compare them with. */
-    static boolean isComparable(Call call) {
+    /** Whether calls without a finding are close to the usual ones. Between the two, nothing is said of them. */
+    static boolean isAsUsual(Call call) {
         CallPairStats now = call.getNow();
         long bad = now.getFailed() + now.getAbandoned() + now.getUnknown();
-        return call.getUsual().getCalls() > 0 && bad < CheckLimits.SHARE_HIGH * now.getCalls();
+        return call.getUsual().getCalls() > 0
+                && bad < CheckLimits.SHARE_HIGH * now.getCalls()
+                && 2 * now.getPerSecond() >= Math.min(call.getUsual().getPerSecond(), call.getLastPerSecond());
     }
 
     private Optional<Finding> failing(Outcome outcome) {

@@ -35,7 +35,7 @@ public record Checks(List<Finding> findings, List<Call> healthy) {
         for (Call call : snapshot.getCallsList()) {
             List<Finding> own = CallChecks.of(call, (snapshot.getEndMillis() - snapshot.getStartMillis()) / 1e3);
             findings.addAll(own);
-            if (own.isEmpty() && CallChecks.isComparable(call)) {
+            if (own.isEmpty() && CallChecks.isAsUsual(call)) {
                 healthy.add(call);
             }
         }

@@ -55,12 +55,18 @@ public final class Briefing {
                         .setText(line(FindingText.of(finding, snapshot.getEndMillis())))));
         List<String> healthy = checks.healthy().stream()
                 .sorted(Comparator.comparingLong((Call call) -> -call.getNow().getCalls()))
-                .map(Figures::name)
+                .map(call -> Figures.name(call) + (showsErrors(call) ? "" : " (speed only)"))
                 .distinct()
                 .toList();
         return reply.setOmitted(checks.findings().size() - reply.getLinesCount())
                 .setAsUsual(Escape.line(Figures.list(healthy, HEALTHY_NAMED)))
                 .addAllUnseen(unseen(snapshot.getGapsList()));
+    }
+
+    /** Packets show no error inside TLS, or in a protocol that is not recognised. Only their figures have an accuracy. */
+    private static boolean showsErrors(Call call) {
+        return call.getNow().getAccuracy().isEmpty()
+                || call.getNow().getProtocolsList().stream().anyMatch(protocol -> !protocol.equals("tls"));
     }
 
     /** The kinds take turns, so that a flood of one hides no other. */

@@ -156,6 +156,15 @@ final class FindingText {
                 + (pattern.getNodesCount() == 0 ? "" : " on " + Figures.list(pattern.getNodesList(), NODES_NAMED))
                 + " logged " + (level.isEmpty() ? "" : "(" + name(level) + ") ")
                 + (pattern.getRecords() == 1 ? "once at " : pattern.getRecords() + " times from ")
-                + time(Timestamps.toMillis(pattern.getFirst()), endMillis) + usual + ": " + quote(pattern.getText());
+                + time(Timestamps.toMillis(pattern.getFirst()), endMillis) + usual + ": " + quotation(pattern);
+    }
+
+    /** A visitor's path may reach to the end of the message, but not into its exception. */
+    private static String quotation(LogPattern pattern) {
+        String text = pattern.getText();
+        String exception = pattern.getException();
+        return exception.isEmpty() || !text.endsWith(exception)
+                ? quote(text)
+                : quote(text.substring(0, text.length() - exception.length()).replaceFirst(": $", "")) + " with " + quote(exception);
     }
 }

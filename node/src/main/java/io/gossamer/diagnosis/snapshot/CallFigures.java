@@ -76,10 +76,8 @@ final class CallFigures {
                         .or(() -> Optional.of(CallPairStats.getDefaultInstance())
                                 .filter(none -> !usual.calls().isEmpty() && wouldList(usual, pair)))
                         .ifPresent(call::setUsual);
-                calls.add(call.setLastPerSecond(last.calls()
-                                .getOrDefault(pair, CallPairStats.getDefaultInstance())
-                                .getPerSecond())
-                        .build());
+                double lastPerSecond = last.calls().getOrDefault(pair, CallPairStats.getDefaultInstance()).getPerSecond();
+                calls.add(call.setLastPerSecond(Math.max(0, lastPerSecond - renamedPerSecond(pair, now, usual))).build());
             }
         }
         return calls;
@@ -90,7 +88,27 @@ final class CallFigures {
         String node = pair.getCaller().getNode().isEmpty()
                 ? pair.getCallee().getNode()
                 : pair.getCaller().getNode();
-        return counted.whole() && !counted.blind().contains(node);
+        return counted.whole()
+                && !counted.blind().contains(node)
+                && !counted.calls().containsKey(ofBareHost(pair));
+    }
+
+    /** A call whose program is unknown has its host as the caller, and may be that of any program there. */
+    private static Call ofBareHost(Call pair) {
+        Call.Builder bare = pair.toBuilder();
+        bare.getCallerBuilder().setName(pair.getCaller().getNode());
+        return bare.build();
+    }
+
+    /** The calls that a bare host may have lost to programs whose names have become known. */
+    private static double renamedPerSecond(Call pair, Counted now, Counted usual) {
+        return !pair.equals(ofBareHost(pair))
+                ? 0
+                : now.calls().entrySet().stream()
+                        .filter(each -> ofBareHost(each.getKey()).equals(pair)
+                                && !usual.calls().containsKey(each.getKey()))
+                        .mapToDouble(each -> each.getValue().getPerSecond())
+                        .sum();
     }
 
     private Supplier<Counted> packets(TimeRange range) {

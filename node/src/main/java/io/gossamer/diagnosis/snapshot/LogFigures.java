@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 final class LogFigures {
     private static final int PATTERNS_MAX = 1_000;
 
-    /** It writes about the trouble, and is no part of it. */
-    private static final String OWN_SERVICE = "gossamer";
+    /** The daemon writes about the trouble and is no part of it. The lines of access logs are counted as requests. */
+    private static final String QUERY = "{service_name=~\".+\", service_name!=\"gossamer\"} | http_response_status_code=\"\"";
 
     private final Readings readings;
     private final Supplier<Optional<SummarizeLogsReply>> now;
@@ -39,6 +39,7 @@ final class LogFigures {
                 SearchLogsRequest.newBuilder()
                         .setStart(Timestamps.fromMillis(range.startMillis()))
                         .setEnd(Timestamps.fromMillis(range.endMillis()))
+                        .setQuery(QUERY)
                         .setLimit(PATTERNS_MAX)
                         .build());
     }
@@ -59,7 +60,6 @@ final class LogFigures {
             readings.lack(Gap.Kind.PARTIAL_SOURCE, "logs");
         }
         return present.get().getPatternsList().stream()
-                .filter(pattern -> !pattern.getService().equals(OWN_SERVICE))
                 .map(pattern -> Log.newBuilder()
                         .setPattern(pattern)
                         .setUsualRecords(counts.getOrDefault(key(pattern), unlisted))

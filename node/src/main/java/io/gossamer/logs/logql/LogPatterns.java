@@ -37,13 +37,19 @@ public final class LogPatterns {
     /** The pattern of a record's message, followed by that of its exception. One message may have many reasons. */
     public static String of(LogRow row) {
         String message = row.message();
-        String exception = LoggedExceptions.of(row, message);
+        String exception = ofException(row, message);
         String first = of(message);
-        return exception.isEmpty()
-                ? first
-                : first
-                        + (first.endsWith(":") ? " " : ": ")
-                        + new LogPatterns(Escape.truncate(exception, 2 * LENGTH_MAX)).read();
+        return exception.isEmpty() ? first : first + (first.endsWith(":") ? " " : ": ") + exception;
+    }
+
+    /** Empty if the record has none. */
+    public static String ofException(LogRow row) {
+        return ofException(row, row.message());
+    }
+
+    private static String ofException(LogRow row, String message) {
+        String exception = LoggedExceptions.of(row, message);
+        return exception.isEmpty() ? "" : new LogPatterns(Escape.truncate(exception, 2 * LENGTH_MAX)).read();
     }
 
     /** The message's first line, with an asterisk for each word that has a digit or names a day or month, and for the values of logfmt and JSON. */

@@ -54,6 +54,7 @@ final class LogSummary {
         long lastNanos = -1;
         String severity = "";
         String pattern = "";
+        String exception = "";
         final List<String> nodes = new ArrayList<>(0);
 
         void add(long count, long first, long last, String itsSeverity, String text) {
@@ -241,6 +242,9 @@ final class LogSummary {
         Key key = new Key(service, LogPatterns.idOf(severity, pattern));
         if (patterns.size() < PATTERNS_MAX || patterns.containsKey(key)) {
             Tally tally = patterns.computeIfAbsent(key, first -> new Tally());
+            if (tally.records == 0) {
+                tally.exception = LogPatterns.ofException(row);
+            }
             tally.add(
                     1,
                     nanos,
@@ -255,6 +259,7 @@ final class LogSummary {
             count(Timestamps.toNanos(step.getStart()), step.getRecords(), step.getWarnings(), step.getErrors());
         }
         for (LogPattern pattern : part.getPatternsList()) {
+            tallyOf(pattern).exception = pattern.getException();
             tallyOf(pattern)
                     .add(
                             pattern.getRecords(),
@@ -308,6 +313,7 @@ final class LogSummary {
                 .setSeverity(tally.severity)
                 .setText(tally.pattern)
                 .setRecords(tally.records)
+                .setException(tally.exception)
                 .addAllNodes(tally.nodes.stream().sorted().toList())
                 .setFirst(Timestamps.fromNanos(tally.firstNanos))
                 .setLast(Timestamps.fromNanos(tally.lastNanos))

@@ -112,6 +112,7 @@ class ApiClientsIT {
         assertThat(call("incidents", "{id: '" + incidentId + "'}")).contains("mysql db1");
         assertThat(call("alerts", "{all: true}")).contains("root_cause");
         assertThat(call("diagnose", "{service: 'checkout'}")).contains("mysql db1");
+        assertThat(call("briefing", "{since: '1h'}")).contains("Seen ", "requests failed");
         assertThat(call("changes", "{service: 'payments', since: '1h'}")).contains("deploy\t", "1.1.0");
         assertThat(call("services", "{}")).contains("\npayments\t");
         assertThat(call("services", "{dependencies: true}")).contains("\ncheckout\tpayments\t");
