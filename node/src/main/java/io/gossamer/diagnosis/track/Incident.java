@@ -118,7 +118,7 @@ final class Incident {
     /** Trouble that begins after an incident has recovered is a new one, and an echo that is older than it is not its own. */
     private boolean isLiveFor(Member outage) {
         long onset = outage.episode.getOnsetNanos();
-        if (hasSeenRecoveryOf(outage)) {
+        if (hasSeenRecoveryOf(outage) || members.stream().anyMatch(outage::followsRecoveryOf)) {
             return members.stream()
                     .anyMatch(member -> member.isFailing()
                             && !member.isEcho()

@@ -167,6 +167,15 @@ final class Member {
                 && episode.getOnsetNanos() - episode.getAfterNanos() < TrackLimits.AFTERMATH_NANOS;
     }
 
+    /** Whether it is a probe that began to fail after the requests to its victim had recovered. */
+    boolean followsRecoveryOf(Member other) {
+        return outage.role() == Outage.Role.PROBE
+                && other.outage.victim().equals(outage.victim())
+                && other.outage.isCounted()
+                && other.episode.getEnded()
+                && other.episode.getHealthyNanos() < episode.getOnsetNanos();
+    }
+
     /** Whether it is only an effect, which neither keeps an incident alive nor says that its cause goes on. */
     boolean isEcho() {
         return (outage.role() == Outage.Role.ECHO || outage.role() == Outage.Role.COMPONENT) && !episode.getCulprit();
