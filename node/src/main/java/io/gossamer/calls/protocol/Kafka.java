@@ -34,6 +34,9 @@ final class Kafka extends MessageRecogniser {
     /** A request has its size, key, version, id and the length of the client's name. */
     private static final int CLIENT_NAME = 14;
 
+    /** Any two letters of another protocol would pass for the length of a longer name. */
+    private static final int CLIENT_NAME_MAX = 1_024;
+
     /** Stands for the key of a request whose reply is not to be read. */
     private static final int NO_KEY = KEY_MAX + 1;
 
@@ -58,6 +61,7 @@ final class Kafka extends MessageRecogniser {
         int size = requestSize(data, 0);
         boolean found = fromClient
                 && size > 0
+                && (short) data.u16(12) <= Math.min(CLIENT_NAME_MAX, data.length() - CLIENT_NAME)
                 && (size == data.length() || (size > data.length() && data.u16(4) == 0))
                 && ((short) data.u16(12) > 0 || (opening && data.u16(4) == API_VERSIONS));
         return found ? new Kafka() : null;

@@ -240,6 +240,17 @@ class MessageProtocolsTest {
     }
 
     @Test
+    void gearmanIsNoKafka() {
+        network.flow()
+                .open()
+                .ask("\0REQ\0\0\0\1\0\0\0\6render")
+                .ask("\0REQ\0\0\0\11\0\0\0\0")
+                .reply("\0RES\0\0\0\12\0\0\0\0");
+
+        assertThat(network.counts().getProtocol()).isEmpty();
+    }
+
+    @Test
     void anotherProtocolWithTheSameCommandGoesBackToTurns() {
         Flow flow = network.flow().open();
         for (int i = 0; i < 8; i++) {
