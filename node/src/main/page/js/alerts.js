@@ -1,19 +1,20 @@
 // @ts-check
 // Every alert, in the order of `gossamer alerts`, and the silences.
 import { html, useSignals, useState } from "./ui.js";
-import { post } from "./api.js";
 import { Severity, alertTitle, levelOf, summaryOf } from "./incidents/summary.js";
 import { onKeys } from "./keys.js";
-import { alerts, alertsAge, refresh, silences } from "./live.js";
-import { may } from "./login.js";
-import { MaintenanceButton, MaintenanceNotice, maintenanceScope } from "./maintenance.js";
-import { ACTIONS, Card, Empty, Filter, Heading, Refusal, SHAPES, Table, When, number, optional, wrapping } from "./parts.js";
+import { alerts, alertsAge, silences } from "./live.js";
+import { MaintenanceButton, MaintenanceNotice } from "./maintenance.js";
+import { Card, Empty, Filter, Heading, SHAPES, Table, When, number, wrapping } from "./parts.js";
 import { alertTo, href } from "./route.js";
+import { SilenceList } from "./silences.js";
 import { Term } from "./terms.js";
 import { rangeOf } from "./time-range.js";
-import { clock, span } from "./words.js";
+import { clock, count, span } from "./words.js";
 
 const ROWS_MAX = 500;
+/** More silences are folded, so that they do not push the alerts off the screen. */
+const SILENCES_UNFOLDED_MAX = 5;
 
 /** @param {any} alert */
 const changedAt = (alert) => alert.resolvedAt ?? alert.firingAt ?? alert.pendingAt;
@@ -48,6 +49,7 @@ export function RelatedAlerts({ only }) {
 export function AlertsView({ query }) {
   useSignals(alerts, silences, alertsAge);
   const [cursor, setCursor] = useState(-1);
+  const [unfolded] = useState(silences.value.length <= SILENCES_UNFOLDED_MAX);
   const words = (query.filter ?? "").toLowerCase();
   const { start, end } = rangeOf(query);
   /** @type {any[]} */
@@ -68,20 +70,9 @@ export function AlertsView({ query }) {
     summaryOf(alert), clock(changedAt(alert))] }));
   return html`<${Heading} title="Alerts" note=${note}><${Filter} label="Filter alerts" query=${query} /><${MaintenanceButton} /><//>
     <${MaintenanceNotice} />
+    ${silences.value.length > 0 && html`<details class="card" id="silences" open=${unfolded}><summary><h2>${count(silences.value.length, "silence")}</h2></summary>
+      <${SilenceList} list=${silences.value} /></details>`}
     ${rows.length ? html`<${Card}><${Table} label="Alerts" rows=${rows} columns=${["State", wrapping("Alert"), wrapping("Summary", "optional"), number("Since")]} />
         ${list.length > ROWS_MAX && html`<p class="soft small">The first ${ROWS_MAX} of ${list.length}. Use the filter to find others.</p>`}<//>`
-      : html`<${Empty} title=${words ? "No alert matches" : "No alerts in this time range"}>Hosts, links, services and <a href=${href("targets")}>targets</a> are watched by built-in rules.<//>`}
-    ${silences.value.length > 0 && html`<${Silences} list=${silences.value} />`}`;
-}
-
-/** @param {{list: any[]}} props */
-function Silences({ list }) {
-  const [failure, setFailure] = useState(null);
-  const end = (/** @type {string} */ id) => post("expire-silence", { id }).then(() => refresh(), setFailure);
-  const rows = list.map((one) => ({ key: one.id, cells: [
-    maintenanceScope(one) ? "Maintenance of " + maintenanceScope(one) : (one.expressions.length ? one.expressions : Object.entries(one.matchers).map((pair) => pair.join("="))).join(", "),
-    one.createdBy + (one.comment && ": " + one.comment), clock(one.startsAt), clock(one.endsAt),
-    may("operator") && html`<button onClick=${() => end(one.id)}>End silence</button>`] }));
-  return html`<${Card} title="Silences" id="silences"><${Refusal} failure=${failure} />
-    <${Table} label="Silences" rows=${rows} columns=${[wrapping("Matches"), optional("By"), number("From", "optional"), number("Until"), ACTIONS]} /><//>`;
+      : html`<${Empty} title=${words ? "No alert matches" : "No alerts in this time range"}>Hosts, links, services and <a href=${href("targets")}>targets</a> are watched by built-in rules.<//>`}`;
 }

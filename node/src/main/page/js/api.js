@@ -5,6 +5,8 @@ import { signal, useEffect, useState } from "./ui.js";
 export const API = "api/v1/";
 
 const BUSY_RETRY_MILLIS = [100, 200, 400, 800, 1600];
+/** A browser has six connections to one host. The event stream holds one, and views leave another for changes and for the overview. */
+const VIEW_READS_MAX = 4;
 
 /** Headers added to every request. @type {Record<string, string>} */
 export const headers = {};
@@ -22,12 +24,22 @@ export class Refused extends Error {
   }
 }
 
-/** A browser has six connections to one host, and a page that it keeps for the Back button would hold those of its slow reads. */
-let visit = new AbortController();
-addEventListener("pagehide", () => visit.abort());
-addEventListener("pageshow", () => {
-  if (visit.signal.aborted) visit = new AbortController();
+let reading = 0;
+let hidden = false;
+let interruption = new AbortController();
+
+/** Frees the connections of all reads, which are then sent again. */
+function interruptReads() {
+  interruption.abort();
+  interruption = new AbortController();
+}
+
+// A page that the browser keeps for the Back button would hold the connections of its slow reads.
+addEventListener("pagehide", () => {
+  hidden = true;
+  interruptReads();
 });
+addEventListener("pageshow", () => (hidden = false));
 
 /**
  * @param {string} address @param {RequestInit} options @param {number} seconds
@@ -68,21 +80,38 @@ async function call(address, options, seconds, ends = []) {
 }
 
 /**
- * A read is repeated while a busy node refuses it, and when the user returns to a page that was left before the reply.
+ * A read is repeated while a busy node refuses it, and after an interruption.
  * @param {string} address @param {number} seconds @param {AbortSignal[]} [ends]
  */
 async function read(address, seconds, ends = []) {
   const pauses = [...BUSY_RETRY_MILLIS];
   for (;;) {
-    const left = visit.signal;
+    if (hidden) await new Promise((resolve) => addEventListener("pageshow", resolve, { once: true }));
+    const interrupted = interruption.signal;
+    reading++;
     try {
-      return await call(address, {}, seconds, [left, ...ends]);
+      return await call(address, {}, seconds, [interrupted, ...ends]).finally(() => reading--);
     } catch (failure) {
       const busy = failure instanceof Refused && failure.status === 503 && failure.message.includes("too many requests in progress");
       if (busy && pauses.length) await new Promise((resolve) => setTimeout(resolve, pauses.shift()));
-      else if (!left.aborted) throw failure;
+      else if (!interrupted.aborted) throw failure;
     }
-    if (visit.signal.aborted) await new Promise((resolve) => addEventListener("pageshow", resolve, { once: true }));
+  }
+}
+
+let viewReads = 0;
+/** @type {(() => void)[]} */
+const waiting = [];
+
+/** Waits until views have a connection to spare. @param {string} address @param {number} seconds @param {AbortSignal} end */
+async function readInTurn(address, seconds, end) {
+  if (viewReads < VIEW_READS_MAX) viewReads++;
+  else await new Promise((resolve) => waiting.push(() => resolve(null)));
+  try {
+    return await read(address, seconds, [end]);
+  } finally {
+    if (waiting.length) waiting.shift()();
+    else viewReads--;
   }
 }
 
@@ -106,8 +135,9 @@ export function get(path, parameters = {}, seconds = 5) {
   return read(url(path, parameters), seconds);
 }
 
-/** @param {string} path @param {unknown} body */
+/** It does not wait behind slow reads. @param {string} path @param {unknown} body */
 export function post(path, body, seconds = 10) {
+  if (reading > VIEW_READS_MAX) interruptReads();
   return call(url(path), { method: "POST", headers: { "content-type": "application/json" }, body: JSON.stringify(body) }, seconds);
 }
 
@@ -133,7 +163,7 @@ export function useGet(path, parameters = {}, { refreshSeconds = 0, timeoutSecon
       setState((/** @type {any} */ old) => ({ address, round, data: old.address === address ? old.data : null, ...result }));
       if (refreshSeconds) timer = window.setInterval(() => document.hidden || reload(), refreshSeconds * 1000);
     };
-    read(address, timeoutSeconds, [unwanted.signal]).then((data) => finish({ data }), (failure) => finish({ failure }));
+    readInTurn(address, timeoutSeconds, unwanted.signal).then((data) => finish({ data }), (failure) => finish({ failure }));
     return () => {
       unwanted.abort();
       clearInterval(timer);

@@ -1,55 +1,101 @@
 // @ts-check
 // Dialogs that change something. A refused change keeps the dialog open, with what was typed.
-import { html, useEffect, useRef, useState } from "./ui.js";
+import { html, render, useLayoutEffect, useRef, useState } from "./ui.js";
+import { explain, unfold, withoutPlace } from "./form-errors.js";
 import { refresh } from "./live.js";
 import { may } from "./login.js";
 import { Refusal } from "./parts.js";
 
 /** @typedef {Record<string, string>} Fields */
-
+/** @typedef {(close: () => void) => any} Dialog */
 /**
- * A button that opens a dialog. It is left out if the user's role does not allow the change.
- * @param {{role: "operator" | "admin", label: string, dialog: (close: () => void) => any}} props the rest are attributes of the button
+ * @callback Send
+ * @param {Fields} fields
+ * @param {{edited: Fields, requestId: string}} more the fields that the user has changed, and an id that is the same in each attempt
+ * @returns {Promise<any>}
  */
-export function DialogButton({ role, label, dialog, ...button }) {
-  const [open, setOpen] = useState(false);
-  if (!may(role)) return null;
-  return html`<button ...${button} onClick=${() => setOpen(true)}>${label}</button>${open && dialog(() => setOpen(false))}`;
+
+/** The second click of a double tap can land on something that the first one has moved there. @param {MouseEvent} event */
+export const isSecondTap = (event) => event.detail > 1;
+
+/** Draws a dialog outside the view, so that it keeps to what the user saw, whatever a refresh changes or removes. @param {Dialog} dialog */
+export function openDialog(dialog) {
+  if (document.querySelector("dialog[open]")) return;
+  const place = document.body.appendChild(document.createElement("div"));
+  const close = () => {
+    removeEventListener("hashchange", close);
+    render(null, place);
+    place.remove();
+  };
+  addEventListener("hashchange", close);
+  render(dialog(close), place);
 }
 
 /**
- * @param {{title: string, action: string, danger?: boolean, send: (fields: Fields) => Promise<any>, close: () => void, children?: any}} props
+ * A button that opens a dialog. It is left out if the user's role does not allow the change.
+ * @param {{role: "operator" | "admin", label: string, dialog: Dialog}} props the rest are attributes of the button
+ */
+export function DialogButton({ role, label, dialog, ...button }) {
+  return may(role) && html`<button ...${button} onClick=${(/** @type {MouseEvent} */ event) => isSecondTap(event) || openDialog(dialog)}>${label}</button>`;
+}
+
+/** A box that is not ticked is empty. @param {HTMLFormElement} form @returns {Fields} */
+export const fieldsOf = (form) => Object.fromEntries(/** @type {HTMLInputElement[]} */ ([...form.elements]).filter(({ name }) => name)
+  .map((field) => [field.name, field.type === "checkbox" && !field.checked ? "" : field.value]));
+
+/**
+ * @param {{title: string, action: string, danger?: boolean, send: Send, close: () => void, children?: any}} props
  *   the dialog stays open to show the `warnings` of a reply
  */
 export function FormDialog({ title, action, danger, send, close, children }) {
   const dialog = useRef();
+  const initial = useRef();
+  const [requestId] = useState(() => crypto.getRandomValues(new Uint32Array(4)).join("-"));
   const [state, setState] = useState({});
-  useEffect(() => dialog.current.showModal(), []);
+  useLayoutEffect(() => {
+    dialog.current.showModal();
+    initial.current = fieldsOf(dialog.current.firstChild);
+  }, []);
+  useLayoutEffect(() => dialog.current.querySelector(".refused")?.scrollIntoView({ block: "nearest" }), [state]);
   const submit = async (/** @type {any} */ event) => {
     event.preventDefault();
+    const form = event.target, fields = fieldsOf(form);
+    const edited = Object.fromEntries(Object.entries(fields).filter(([name, value]) => value !== initial.current[name]));
+    form.querySelector("[aria-invalid]")?.removeAttribute("aria-invalid");
     setState({ busy: true });
     try {
-      const reply = await send(/** @type {Fields} */ (Object.fromEntries(new FormData(event.target))));
+      const reply = await send(fields, { edited, requestId });
       refresh();
-      if (reply?.warnings?.length) setState({ warnings: reply.warnings });
+      if (reply?.warnings?.length) setState({ warnings: reply.warnings.map(withoutPlace) });
       else dialog.current?.close();
-    } catch (failure) {
+    } catch (refused) {
+      const { field, ...failure } = explain(refused, form, action);
+      if (field) {
+        unfold(field);
+        field.setAttribute("aria-invalid", "true");
+        field.focus();
+      }
       setState({ failure });
     }
   };
-  return html`<dialog ref=${dialog} onClose=${close} aria-labelledby="form-title"><form onSubmit=${submit}>
+  const ignoreSecondTap = (/** @type {MouseEvent} */ event) => isSecondTap(event) && event.preventDefault();
+  return html`<dialog ref=${dialog} onClose=${close} aria-labelledby="form-title"><form onSubmit=${submit} onInvalidCapture=${(/** @type {any} */ event) => unfold(event.target)}>
     <h2 id="form-title">${title}</h2>
     ${state.warnings ? html`<p class="confirmed" role="status">Saved.</p>${state.warnings.map((/** @type {string} */ text) => html`<p class="partial">${text}</p>`)}` : children}
     <${Refusal} failure=${state.failure} />
-    <div class="row actions"><button type="button" onClick=${() => dialog.current.close()}>${state.warnings ? "Close" : "Cancel"}</button>
-      ${!state.warnings && html`<button class=${danger ? "main danger" : "main"} type="submit" disabled=${state.busy}>${action}</button>`}</div>
+    <div class="row actions"><button type="button" onClick=${(/** @type {MouseEvent} */ event) => isSecondTap(event) || dialog.current.close()}>${state.warnings ? "Close" : "Cancel"}</button>
+      ${!state.warnings && html`<button class=${danger ? "main danger" : "main"} type="submit" disabled=${state.busy} onClick=${ignoreSecondTap}>${action}</button>`}</div>
   </form></dialog>`;
 }
 
-/** @param {{label: string, value?: string | number, hint?: string, multiline?: boolean}} props the rest are attributes of the input */
-export function Input({ label, value = "", hint, multiline, ...input }) {
+/**
+ * A line loses the spaces around it, unless it is a secret. `data-setting` is its name in the node's messages, if that is not `name`.
+ * @param {{label: string, value?: string | number, hint?: string, multiline?: boolean, secret?: boolean}} props the rest are attributes of the input
+ */
+export function Input({ label, value = "", hint, multiline, secret, ...input }) {
   const [initial] = useState(String(value));
-  return html`<label class="field">${label}<${multiline ? "textarea" : "input"} autocomplete="off" spellcheck=${false} defaultValue=${initial} ...${input} />
+  const trim = (/** @type {any} */ { target }) => multiline || secret || (target.value = target.value.trim());
+  return html`<label class="field">${label}<${multiline ? "textarea" : "input"} autocomplete="off" spellcheck=${false} defaultValue=${initial} data-label=${label} onChange=${trim} ...${input} />
     ${hint && html`<span>${hint}</span>`}</label>`;
 }
 
@@ -61,26 +107,26 @@ export function Select({ label, name, value, options, onPick }) {
     setChosen(event.target.value);
     onPick?.(event.target.value);
   };
-  return html`<label class="field">${label}<select name=${name} value=${chosen} onChange=${pick}>
+  return html`<label class="field">${label}<select name=${name} data-label=${label} value=${chosen} onChange=${pick}>
     ${entries.map(([key, text]) => html`<option key=${key} value=${key}>${text}</option>`)}</select></label>`;
 }
 
 /** @param {{label: string, name: string, checked?: boolean}} props */
-export const Checkbox = ({ label, name, checked }) => html`<label class="check"><input type="checkbox" name=${name} defaultChecked=${checked} />${label}</label>`;
+export const Checkbox = ({ label, name, checked }) => html`<label class="check"><input type="checkbox" name=${name} data-label=${label} defaultChecked=${checked} />${label}</label>`;
 
 export const DURATIONS = { 900: "15 minutes", 3600: "1 hour", 14400: "4 hours", 86400: "1 day", 604800: "1 week" };
 
 /** The non-empty lines of a text area. @param {string} text */
 export const linesOf = (text) => text.split("\n").map((line) => line.trim()).filter(Boolean);
 
-/** Parses lines of `name=value`. @param {string} text @returns {Fields} */
-export function pairsOf(text) {
+/** Parses lines of `name=value`. @param {string} text @param {string} setting for the error @returns {Fields} */
+export function pairsOf(text, setting) {
   return Object.fromEntries(linesOf(text).map((line) => {
     const at = line.indexOf("=");
-    if (at < 1) throw new Error(`“${line}” is not of the form name=value`);
+    if (at < 1) throw new Error(`${setting}: “${line}” is not of the form name=value`);
     return [line.slice(0, at).trim(), line.slice(at + 1).trim()];
   }));
 }
 
 /** @param {Fields} [pairs] */
-export const pairsText = (pairs = {}) => Object.entries(pairs).map((pair) => pair.join("=")).join("\n");
+export const pairsText = (pairs = {}) => Object.entries(pairs).map((pair) => pair.join("=")).sort().join("\n");

@@ -93,7 +93,7 @@ function TargetList({ targets, total = 0, answering = 0, query, range, reload })
     const certificate = firstToExpire(target), since = downSince(target);
     return { key: target.name, cells: [
       html`<a href=${href("targets", [target.name])}><b>${target.name}</b></a> <span class="soft small">${labelsOf(target)}</span>${target.url !== target.name && html`<div class="small soft">${target.url}</div>`}`,
-      html`<${Status} name=${target.verdict} />${since && html`<span class="small nowrap">since ${clock(since)}</span>`}<div class="small soft">${target.vantages.find((one) => one.error)?.error}</div>`,
+      html`<${Status} name=${target.verdict} />${since && html`<span class="small nowrap">since ${clock(since)}</span>`}<div class="small soft">${target.vantages.length ? target.vantages.find((one) => one.error)?.error : target.text}</div>`,
       html`<${UptimeBars} uptime=${uptime} name=${target.name} />`, html`<${Uptime} uptime=${uptime} name=${target.name} />`,
       timeText(times[(times.length - 1) >> 1]), certificate && html`<${Expiry} ends=${certificate.certificateEnds} />`] };
   });
@@ -134,7 +134,7 @@ function TargetDetail({ target, query, range, reload }) {
     html`<${Status} name=${one.reach} />${one.selfImpaired && " (host overloaded)"}`, one.since && clock(one.since), timeText(responseTime(one)),
     ...phases.map(([phase]) => timeText(one.reach === "answers" ? one.phaseSeconds[phase] : undefined)), one.error || one.note] }));
   return html`<${Heading} title=${target.name} note=${target.url !== target.name && html`<span class="wrap">${target.url}</span>`}>
-      <${TargetButton} target=${target} onChange=${reload} /><${RemoveTarget} name=${target.name} /><//>
+      <${TargetButton} target=${target} onChange=${reload} /><${RemoveTarget} target=${target} /><//>
     <section class=${"card stack banner is-" + state.tone} id="target-state">
       <div class="bar apart"><h2><${Status} name=${target.verdict} /> ${since && html`${state === DOWN ? "Down" : "Failing"} since ${clock(since)} <span class="soft">(${ago(since)})</span>`}</h2>
         <p><strong><${Uptime} uptime=${uptime} name=${target.name} /></strong> uptime from ${count(target.vantages.length, "host")}</p></div>

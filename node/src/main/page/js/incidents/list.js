@@ -6,6 +6,7 @@ import { Card, Empty, Filter, Heading, Refusal, Table, Unreached, number, wrappi
 import { alertTo, href } from "../route.js";
 import { rangeOf, sinceUntil } from "../time-range.js";
 import { clock } from "../words.js";
+import { SilencedBadge } from "./silence.js";
 import { Severity, lasted, reasonOf, titleOf } from "./summary.js";
 
 const ROWS_MAX = 200;
@@ -33,6 +34,7 @@ export default function Incidents({ query }) {
   const { data, failure } = useGet("list-incidents", { include_resolved: true }, { refreshSeconds: 10 });
   const range = rangeOf(query), { start, end } = range;
   const older = useOlder(data?.incidents, range);
+  const unnotified = useGet("receivers", { local_only: true }).data?.receivers.length === 0;
   const words = (query.filter ?? "").toLowerCase();
   /** @type {any[]} */
   const all = [...(data?.incidents ?? []), ...older.incidents].filter((/** @type {any} */ one) => (titleOf(one) + " " + one.summary).toLowerCase().includes(words));
@@ -42,7 +44,8 @@ export default function Incidents({ query }) {
   return html`<${Heading} title="Incidents" note="Alerts with a common cause are one incident"><${Filter} label="Filter incidents" query=${query} /><//>
     <${Refusal} failure=${failure ?? older.failure} /><${Unreached} nodes=${older.unreached} />
     ${data && (open.length ? html`<${List} title="Open" incidents=${open} />`
-      : html`<${Empty} title=${words ? "No open incident matches" : "No open incidents"}>To be notified of the next one, <a href=${href("receivers")}>add a receiver</a>.<//>`)}
+      : html`<${Empty} title=${words ? "No open incident matches" : "No open incidents"}>
+        ${unnotified && html`To be notified of the next one, <a href=${href("receivers")}>add a receiver</a>.`}<//>`)}
     ${ended.length > 0 && html`<${List} title="Resolved" incidents=${ended} />`}
     ${older.more && html`<p class="soft small">This range has more alerts than can be listed. Choose a shorter one to see the oldest.</p>`}`;
 }
@@ -52,9 +55,10 @@ function List({ title, incidents }) {
   const rows = incidents.slice(0, ROWS_MAX).map((one) => ({ key: one.id, cells: [
     html`<${Severity} severity=${one.severity} />`,
     html`<a href=${alertTo(one.id)}><b>${titleOf(one)}</b></a>${" "}
-      ${one.alerts[0].acknowledged && html`<span class="badge">acknowledged</span>`}${one.alerts[0].silenced && html`<span class="badge">silenced</span>`}
-      <div class="soft small clamp">${reasonOf(one)}</div>`,
+      ${one.alerts[0].acknowledged && html`<span class="badge">acknowledged</span>`}${one.resolvedAt ? one.alerts[0].silenced && html`<span class="badge">was silenced</span>` : html`<${SilencedBadge} alerts=${one.alerts} />`}
+      <div class="soft small clamp">${reasonOf(one)}</div>
+      <div class="narrow small">${one.resolvedAt ? "From" : "Since"} <time datetime=${one.onset}>${clock(one.onset)}</time>, for ${lasted(one)}</div>`,
     one.archived ? "" : one.alerts.length, clock(one.onset), lasted(one)] }));
   return html`<${Card} title=${html`${title} <span class="soft">${incidents.length > ROWS_MAX ? `${ROWS_MAX} of ` : ""}${incidents.length}</span>`}>
-    <${Table} label=${title + " incidents"} rows=${rows} columns=${["Severity", wrapping("Incident"), number("Alerts", "optional"), number("Since", "optional"), number("Duration")]} /><//>`;
+    <${Table} label=${title + " incidents"} rows=${rows} columns=${["Severity", wrapping("Incident"), number("Alerts", "optional"), number("Since", "optional"), number("Duration", "optional")]} /><//>`;
 }

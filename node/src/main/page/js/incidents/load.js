@@ -3,11 +3,12 @@
 import { useEffect, useState } from "../ui.js";
 import { get } from "../api.js";
 import { overview } from "../live.js";
+import { silencesOf } from "./silence.js";
 
 /** @typedef {import("../api.js").Refused} Refused */
 
 /** @param {any} alert @returns {any} an incident of this alert alone */
-const incidentOf = (alert) => ({ ...alert, onset: alert.pendingAt, alerts: [alert] });
+const incidentOf = (alert) => ({ ...alert, onset: alert.pendingAt, alerts: [alert], commands: [] });
 
 /** A pending alert is in no incident yet. @param {string} id */
 async function find(id) {
@@ -21,6 +22,12 @@ async function find(id) {
   }
 }
 
+/** @param {string} id */
+async function findWithSilences(id) {
+  const incident = await find(id);
+  return { ...incident, silences: incident.archived ? [] : await silencesOf(incident.alerts) };
+}
+
 /** Reads it again with each overview. @param {string} id @returns {{incident?: any, failure?: Refused, reload: () => void}} */
 export function useIncident(id) {
   const [state, setState] = useState({});
@@ -29,7 +36,7 @@ export function useIncident(id) {
     busy.again = busy.now;
     if (busy.now) return;
     busy.now = true;
-    find(id).then((incident) => setState({ incident }), (failure) => setState((/** @type {object} */ old) => ({ ...old, failure }))).finally(() => {
+    findWithSilences(id).then((incident) => setState({ incident }), (failure) => setState((/** @type {object} */ old) => ({ ...old, failure }))).finally(() => {
       busy.now = false;
       if (busy.again) reload();
     });

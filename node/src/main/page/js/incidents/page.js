@@ -2,8 +2,10 @@
 // One incident: its cause and evidence, charts around the onset, impact, example traces and timeline. Notifications link here.
 import { html, useState } from "../ui.js";
 import { AlertLine } from "../alerts.js";
+import { DialogButton } from "../forms.js";
 import { Card, Facts, Refusal, Snippet, Table, Tag, When, copyText, number, wrapping } from "../parts.js";
 import { href, nodeTo } from "../route.js";
+import { SilenceList } from "../silences.js";
 import { Term } from "../terms.js";
 import { isFixed, presetOf, rangeOf } from "../time-range.js";
 import { Service, rate } from "../tracing/shared.js";
@@ -16,7 +18,8 @@ import { Examples } from "./examples.js";
 import { useIncident } from "./load.js";
 import { markdownOf } from "./markdown.js";
 import { Reasoning } from "./reasoning.js";
-import { Affected, Severity, lasted, levelOf, readable, reasonOf, titleOf } from "./summary.js";
+import { SilenceDialog, SilencedBadge } from "./silence.js";
+import { Affected, Severity, alertTitle, lasted, levelOf, readable, reasonOf, titleOf } from "./summary.js";
 import { Timeline, useTimeline } from "./timeline.js";
 
 /** @typedef {import("../time-range.js").Range} Range */
@@ -60,7 +63,9 @@ function chartRange({ onset, resolvedAt }, changes, range, query) {
 export default function IncidentPage({ args: [id = ""], query }) {
   const { incident, failure, reload } = useIncident(id);
   if (!incident) {
-    return html`<h1>Incident</h1>${failure ? html`<${Refusal} failure=${failure} /><p><a href=${href("incidents")}>All incidents</a></p>` : html`<p class="soft">Loading…</p>`}`;
+    return html`<h1>Incident</h1>${failure ? html`<${Refusal} failure=${failure} />
+      ${failure.status === 404 && html`<p class="soft">A pending alert that ends before it fires pages nobody, and leaves no record.</p>`}
+      <p><a href=${href("incidents")}>All incidents</a></p>` : html`<p class="soft">Loading…</p>`}`;
   }
   return html`<${Incident} incident=${incident} query=${query} failure=${failure} reload=${reload} />`;
 }
@@ -73,6 +78,7 @@ function Incident({ incident, query, failure, reload }) {
   const time = range.live ? {} : { range: "", start: range.start, end: range.growing ? range.end + MARGIN_SECONDS.min : range.end };
   return html`<${Head} incident=${incident} time=${time} entries=${entries} onChange=${reload} />
     ${failure && html`<p class="partial" role="status">◐ Not up to date: ${failure.message}</p>`}
+    ${incident.silences.length > 0 && html`<${Card} title="Silences" id="silences"><${SilenceList} list=${incident.silences} onChange=${reload} /><//>`}
     <div class="glance">
       <div class="stack">
         <${OnsetCharts} incident=${incident} changes=${changes} range=${chartRange(incident, changes, range, query)} time=${time} />
@@ -84,7 +90,7 @@ function Incident({ incident, query, failure, reload }) {
         <${Chain} cause=${incident.cause} services=${servicesOf(incident)} time=${time} />
         <${Impact} rows=${incident.cause?.impact ?? []} time=${time} />
         <${Timeline} incident=${incident} entries=${entries} onChange=${reload} />
-        <${Alerts} alerts=${incident.alerts} />
+        <${Alerts} incident=${incident} onChange=${reload} />
       </div>
     </div>`;
 }
@@ -103,7 +109,7 @@ function CopySummary({ markdown }) {
 
 /** @param {{incident: any, time: object, entries: import("./timeline.js").Entry[], onChange: () => void}} props */
 function Head({ incident, time, entries, onChange }) {
-  const { cause, alerts, resolvedAt, severity, onset } = incident;
+  const { cause, alerts, resolvedAt, severity, onset, silences } = incident;
   const [lead] = alerts;
   const services = servicesOf(incident);
   const answer = (/** @type {any} */ label, /** @type {any} */ value) => value && html`<div><dt class="label">${label}</dt><dd>${value}</dd></div>`;
@@ -114,10 +120,10 @@ function Head({ incident, time, entries, onChange }) {
         : lead.state === "PENDING" ? html`<${Term} name="pending" />` : html`<span class="soft">Open for ${lasted(incident)}</span>`}
       ${incident.recovering && html`<span class="badge" id="recovering">recovering</span>`}
       ${lead.unconfirmedSince && html`<span class="soft wrap">· no longer seen, but no recovery was measured</span>`}
-      ${lead.silenced && html`<span class="badge">silenced</span>`}
+      <${SilencedBadge} alerts=${alerts} silences=${silences} />
       ${lead.acknowledged && html`<span class="soft wrap" id="acknowledged">· acknowledged by ${lead.acknowledgedBy}${lead.acknowledgeComment && ": " + lead.acknowledgeComment}</span>`}</div>
     <h1>${titleOf(incident)}</h1>
-    ${!incident.archived && html`<${Actions} alerts=${alerts} onChange=${onChange} />`}
+    ${!incident.archived && html`<${Actions} alerts=${alerts} silences=${silences} onChange=${onChange} />`}
     ${!titleOf(incident).endsWith(reasonOf(incident)) && (cause?.headline || !(lead.rule === "root_cause" && cause)) && html`<p class="soft wrap">${reasonOf(incident)}</p>`}
     ${incident.firstStep && html`<p class="wrap" id="first-step"><b>First step:</b> ${incident.firstStep}</p>`}
     ${incident.commands.length > 0 && html`<${Snippet} id="commands" text=${incident.commands.join("\n")} />`}
@@ -161,10 +167,12 @@ function Impact({ rows, time }) {
       change(row.baselineMeanSeconds ? duration(row.baselineMeanSeconds) : "", duration(row.meanSeconds), row.baselineMeanSeconds > 0 && row.meanSeconds > 1.5 * row.baselineMeanSeconds)] }))} /><//>`;
 }
 
-/** @param {{alerts: any[]}} props */
-function Alerts({ alerts }) {
+/** @param {{incident: any, onChange: () => void}} props */
+function Alerts({ incident: { alerts, silences, archived }, onChange }) {
+  const silence = (/** @type {any} */ alert) => !archived && alerts.length > 1 && html`<${DialogButton} role="operator" label="Silence only this alert"
+    dialog=${(/** @type {() => void} */ close) => html`<${SilenceDialog} title=${"Silence: " + alertTitle(alert)} alerts=${[alert]} ...${{ silences, onChange, close }} />`} />`;
   return html`<details class="card"><summary><h2>${count(alerts.length, "alert")}</h2></summary>
     <ul class="list inset">${alerts.slice(0, LIST_MAX).map((alert) => html`<li key=${alert.id}><${AlertLine} alert=${alert} />
-      <p class="soft small wrap"><code>${[alert.id, ...Object.entries(alert.labels).map((pair) => pair.join("="))].join(" ")}</code></p></li>`)}</ul>
+      <p class="soft small wrap"><code>${[alert.id, ...Object.entries(alert.labels).map((pair) => pair.join("="))].join(" ")}</code></p>${silence(alert)}</li>`)}</ul>
     ${alerts.length > LIST_MAX && html`<p class="small"><a href=${href("alerts")}>${alerts.length - LIST_MAX} more</a></p>`}</details>`;
 }

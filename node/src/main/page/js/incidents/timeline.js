@@ -14,6 +14,7 @@ import { alertTitle, levelOf, splitAtLinks } from "./summary.js";
 
 const ALERTS_MAX = 8;
 const EVENTS_MAX = 8;
+const MARGIN_MILLIS = 60000;
 const STATES = ["up", "degraded", "down", "alive", "suspect", "unreachable", "dead", "stopped"];
 
 /** @param {{kind: string, subject: string, text: string}} event */
@@ -48,12 +49,13 @@ function ofPeople(alerts) {
 
 /** @param {any} incident @param {import("../time-range.js").Range} range @param {any[]} changes @returns {Entry[]} */
 export function useTimeline(incident, range, changes) {
-  const { onset, alerts, cause } = incident;
+  const { onset, resolvedAt, alerts, cause } = incident;
   const hosts = hostsOf(incident);
   const { data } = useGet(hosts.length ? "timeline" : null, sinceUntil(range), { refreshSeconds: range.growing || range.live ? 60 : 0 });
+  // A node that starts reports every other node as joined.
   const events = (data?.entries ?? []).map((/** @type {any} */ entry) => entry.event)
-    .filter((/** @type {any} */ event) => /^(member|link)\.(?!changed)/.test(event.kind) && event.subject.split(" → ").every((/** @type {string} */ name) => hosts.includes(name))
-      && Date.parse(event.at) >= Date.parse(onset) - 60000)
+    .filter((/** @type {any} */ event) => /^(member|link)\.(?!changed|joined)/.test(event.kind) && event.subject.split(" → ").every((/** @type {string} */ name) => hosts.includes(name))
+      && Date.parse(event.at) >= Date.parse(onset) - MARGIN_MILLIS && !(Date.parse(event.at) > Date.parse(resolvedAt) + MARGIN_MILLIS))
     .slice(-EVENTS_MAX).reverse()
     .map((/** @type {any} */ event) => ({ at: event.at, level: shapeOf(event.kind).level, text: describe(event) }));
   /** @type {Entry[]} */

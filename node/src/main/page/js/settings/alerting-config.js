@@ -1,20 +1,34 @@
 // @ts-check
 // Reads and changes the receivers and routes that the whole mesh shares.
-import { post, useGet } from "../api.js";
+import { get, post, useGet } from "../api.js";
+import { onCurrentVersion } from "../conflicts.js";
+import { SOURCE } from "../form-errors.js";
 import { userName } from "../login.js";
 
-/** @typedef {{receivers?: any[], route?: any, time_intervals?: any[]}} Alerting */
+/** @typedef {{receivers: any[], route?: any, time_intervals?: any[]}} Alerting */
+
+const WITH_LOCAL = { with_local: true };
+
+/** @param {any} reply @returns {Alerting} */
+function alertingOf(reply) {
+  const { receivers = [], route, time_intervals } = (reply?.json && JSON.parse(reply.json).alerting) || {};
+  return { receivers, route, time_intervals };
+}
 
 /** Credentials arrive masked, and a mask that is sent back keeps the stored value. */
 export function useAlertingConfig() {
-  const result = useGet("mesh-config", { with_local: true });
-  const { receivers = [], route, time_intervals } = (result.data?.json && JSON.parse(result.data.json).alerting) || {};
-  /** Refused if someone else has changed the configuration since it was read. @param {Alerting} changes @param {string} comment */
-  const save = (changes, comment) => {
-    const document = JSON.stringify({ alerting: { receivers, route, time_intervals, ...changes } });
-    return post("apply-config", { document, source: "the form", expectedVersion: result.data.version, comment, by: userName() }).finally(result.reload);
-  };
-  return { ...result, receivers: /** @type {any[]} */ (receivers), route, save };
+  const result = useGet("mesh-config", WITH_LOCAL, { refreshSeconds: 5 });
+  /**
+   * Changes the current version, which may be newer than the one that is shown.
+   * @param {(current: Alerting) => Partial<Alerting> | Promise<Partial<Alerting>>} change finds its object there, or throws @param {string} comment
+   */
+  const save = (change, comment) => onCurrentVersion(async () => {
+    const reply = await get("mesh-config", WITH_LOCAL);
+    const current = alertingOf(reply);
+    const document = JSON.stringify({ alerting: { ...current, ...(await change(current)) } });
+    return post("apply-config", { document, source: SOURCE, expectedVersion: reply.version, comment, by: userName() });
+  }).finally(result.reload);
+  return { ...result, ...alertingOf(result.data), save };
 }
 
 /** @typedef {ReturnType<typeof useAlertingConfig>} Config */

@@ -19,7 +19,7 @@ export default function Connect() {
   const [{ service, settings, failure, busy }, setState] = useState({});
   const submit = (/** @type {any} */ event) => {
     event.preventDefault();
-    const name = event.target.elements.service.value.trim();
+    const name = event.target.elements.service.value;
     setState({ busy: true });
     post("connect-application", { service: name, remote: event.target.elements.remote.checked })
       .then((reply) => setState({ service: name, settings: reply }), (refused) => setState({ failure: refused }));

@@ -1,8 +1,15 @@
 // @ts-check
-// Adds or edits a receiver. The node lists each type's fields.
-import { html, useState } from "../ui.js";
+// Adds, edits or removes a receiver. The node lists each type's fields.
+import { html, useRef, useState } from "../ui.js";
+import { get } from "../api.js";
+import { expecting } from "../conflicts.js";
+import { labelOf } from "../form-errors.js";
 import { FormDialog, Input, Select, linesOf, pairsOf, pairsText } from "../forms.js";
+import { href } from "../route.js";
 import { withoutEmpty } from "./alerting-config.js";
+import { routesTo } from "./route-list.js";
+
+/** @typedef {{config: import("./alerting-config.js").Config, receiver?: any, fingerprint?: string, close: () => void}} Props */
 
 /** The fields that are shown first; `url` for the other types. */
 const MAIN_FIELDS = {
@@ -18,8 +25,26 @@ const isMapping = (field, stored) => MAPPINGS.includes(field.name) || (typeof st
 /** @param {any} field @param {any} stored */
 const textOf = (field, stored) => (isMapping(field, stored) ? pairsText(stored) : [stored ?? []].flat().join("\n"));
 
-/** @param {{config: import("./alerting-config.js").Config, receiver?: any, close: () => void}} props */
-export function ReceiverForm({ config, receiver, close }) {
+/**
+ * Returns a function that finds the receiver among the current ones, and checks that it is as it was seen.
+ * A mask keeps a credential that someone else has changed. Only the fingerprint shows that a new value would replace it.
+ * @param {any} receiver @param {string} [fingerprint] @returns {(receivers: any[], replacesSecret?: boolean) => Promise<any>}
+ */
+function useCurrent(receiver, fingerprint) {
+  const [check] = useState(() => expecting("this receiver", { ...receiver, fingerprint }));
+  const known = useRef(fingerprint);
+  const own = (/** @type {any[]} */ list) => list.find((one) => one.name === receiver.name);
+  return async (receivers, replacesSecret) => {
+    if (replacesSecret) known.current = own((await get("receivers", {}, 30)).receivers)?.fingerprint;
+    const current = own(receivers);
+    check(current && { ...current, fingerprint: known.current });
+    return current;
+  };
+}
+
+/** @param {Props} props */
+export function ReceiverForm({ config, receiver, fingerprint, close }) {
+  const find = useCurrent(receiver, fingerprint);
   const [type, setType] = useState(receiver?.type ?? (receiver ? "webhook" : "slack"));
   /** @type {any[]} */
   const types = config.data.receiverTypes;
@@ -29,13 +54,16 @@ export function ReceiverForm({ config, receiver, close }) {
   const send = (/** @type {Record<string, string>} */ form) => {
     const changed = fields.filter((field) => form[field.name] !== textOf(field, receiver?.[field.name])).map((field) => {
       const text = form[field.name];
-      return [field.name, isMapping(field, receiver?.[field.name]) ? pairsOf(text) : field.collection ? linesOf(text) : text];
+      return [field.name, isMapping(field, receiver?.[field.name]) ? pairsOf(text, field.name) : field.collection ? linesOf(text) : text];
     });
-    const edited = withoutEmpty({ ...receiver, name: form.name.trim(), type, ...Object.fromEntries(changed) });
-    const receivers = receiver ? config.receivers.map((one) => (one.name === receiver.name ? edited : one)) : [...config.receivers, edited];
-    return config.save({ receivers }, `${receiver ? "edit" : "add"} receiver ${edited.name}`);
+    return config.save(async ({ receivers }) => {
+      if (!receiver && receivers.some((one) => one.name === form.name)) throw new Error("name: a receiver has this name already. Choose another, or edit that one");
+      const current = receiver && await find(receivers, fields.some((field) => field.secret && changed.some(([name]) => name === field.name)));
+      const edited = withoutEmpty({ name: form.name, type, ...current, ...Object.fromEntries(changed) });
+      return { receivers: current ? receivers.with(receivers.indexOf(current), edited) : [...receivers, edited] };
+    }, `${receiver ? "edit" : "add"} receiver ${form.name}`);
   };
-  const input = (/** @type {any} */ field) => html`<${Input} key=${type + field.name} name=${field.name} label=${field.name} placeholder=${field.defaultValue}
+  const input = (/** @type {any} */ field) => html`<${Input} key=${type + field.name} name=${field.name} label=${labelOf(field.name)} secret=${field.secret} placeholder=${field.defaultValue}
     value=${textOf(field, receiver?.[field.name])} multiline=${field.collection || TEMPLATES.includes(field.name) || MAPPINGS.includes(field.name)}
     hint=${isMapping(field, receiver?.[field.name]) ? "one name=value per line" : field.collection ? "one per line" : field.name === "url" ? "where to send notifications, such as an incoming webhook" : field.description} />`;
   return html`<${FormDialog} title=${receiver ? "Edit " + receiver.name : "Add a receiver"} action=${receiver ? "Save" : "Add"} send=${send} close=${close}>
@@ -45,4 +73,18 @@ export function ReceiverForm({ config, receiver, close }) {
     <details><summary class="small">More settings</summary><div>${fields.filter((field) => !main.includes(field.name)).map(input)}</div></details>
     <p class="soft small">${receiver ? "Leave a masked value as it is to keep it." : "Every host of the mesh stores these settings, including credentials."}</p>
   <//>`;
+}
+
+/** @param {Props} props */
+export function RemoveReceiver({ config, receiver, close }) {
+  const find = useCurrent(receiver);
+  const uses = (/** @type {any} */ route) => routesTo(route, receiver.name).join(" and ");
+  const send = () => config.save(async ({ receivers, route }) => {
+    const current = await find(receivers);
+    if (uses(route)) throw new Error(`It cannot be removed while it is used by ${uses(route)}. Change that under Routes`);
+    return { receivers: receivers.filter((one) => one !== current) };
+  }, "remove receiver " + receiver.name);
+  return html`<${FormDialog} title=${`Remove ${receiver.name}?`} action="Remove" danger send=${send} close=${close}>
+    <p>It gets no further notifications from any host.</p>
+    ${uses(config.route) && html`<p class="partial">It is used by ${uses(config.route)}. Change that first, under <a href=${href("routes")}>Routes</a>.</p>`}<//>`;
 }

@@ -17,21 +17,23 @@ export default function Tokens() {
   const signedIn = may("admin") && Boolean(userName());
   useEffect(() => void (signedIn && reload()), [signedIn]);
   const create = async (/** @type {Record<string, string>} */ { name, role, ttl }) => {
-    setCreated(await post("create-token", { name: name.trim(), role, ttlSeconds: Number(ttl) }));
+    setCreated(await post("create-token", { name, role, ttlSeconds: Number(ttl) }));
     reload();
   };
-  const rows = (data?.tokens ?? []).map((/** @type {any} */ token) => ({ key: token.id, "data-token": token.name, cells: [
+  const withdrawn = data?.tokens.some((/** @type {any} */ token) => token.id === created?.info.id && token.state !== "active");
+  const rows = (data?.tokens ?? []).map((/** @type {any} */ token) => ({ key: token.id, class: "stacked", "data-token": token.name, cells: [
     html`<b>${token.name}</b>`, token.role, html`<${Tag} level=${token.state === "active" ? "ok" : "unknown"}>${token.state}<//>`,
     `${clock(token.createdAt)} by ${token.createdBy}`, token.expiresAt ? clock(token.expiresAt) : "never",
     token.state === "active" && html`<${DialogButton} role="admin" class="danger" label="Revoke" dialog=${(/** @type {() => void} */ close) => html`
       <${FormDialog} title=${`Revoke ${token.name}?`} action="Revoke" danger close=${close} send=${() => post("revoke-token", { name: token.id }).then(reload)}>
-        <p>Whoever uses it is refused from now on. This cannot be undone.</p><//>`} />`] }));
+        <p>Whoever uses it is refused from now on. This cannot be undone.</p>
+        ${session.value.principal === "token:" + token.name && html`<p class="partial">You are signed in with this token, so this signs you out.</p>`}<//>`} />`] }));
   return html`<${Heading} title="Tokens" note="For people, scripts and applications">
       ${signedIn && html`<${DialogButton} role="admin" id="create-token" class="main" label="Create a token" dialog=${(/** @type {() => void} */ close) => html`
         <${FormDialog} title="Create a token" action="Create" send=${create} close=${close}>
           <${Input} label="Name" name="name" required /><${Select} label="Role" name="role" options=${ROLES} /><${Select} label="Expires" name="ttl" value="2592000" options=${LIFETIMES} /><//>`} />`}<//>
     <${Refusal} failure=${failure} />
-    ${created && html`<${Card} title=${`Token ${created.info.name}: copy it now, it is not shown again`}><${Snippet} id="new-token" text=${created.token} /><//>`}
+    ${created && !withdrawn && html`<${Card} title=${`Token ${created.info.name}: copy it now, it is not shown again`}><${Snippet} id="new-token" text=${created.token} /><//>`}
     ${rows.length ? html`<${Card}><${Table} label="Tokens" rows=${rows} columns=${[wrapping("Name"), "Role", "State", optional("Created"), optional("Expires"), ACTIONS]} /><//>`
       : data ? html`<${Empty} title="No tokens yet">Give each person and application its own, so that you can revoke one alone.<//>`
         : session.value && !signedIn && (userName() ? html`<${Empty} title="Tokens need the admin role" />`

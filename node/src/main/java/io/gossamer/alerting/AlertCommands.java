@@ -18,8 +18,6 @@ import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.CloseAlertRequest;
 import io.gossamer.proto.ExpireSilenceRequest;
 import io.gossamer.proto.SilenceRecord;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -112,18 +110,17 @@ final class AlertCommands {
         long delayNanos = (long) (request.getDelaySeconds() * 1e9);
         return addSilence(SilenceRecords.of(SilenceMatchers.of(request), delayNanos)
                 .setForNanos(delayNanos + (long) Math.ceil(request.getForSeconds() * 1e9))
+                .setId(RecordIds.of(request, request.getRequestId()))
+                .addAllAlternatives(request.getAlternativesList())
                 .setBy(request.getBy())
                 .setComment(request.getComment()));
     }
 
     CompletableFuture<AddSilenceReply> addSilence(SilenceRecord.Builder record) {
-        byte[] random = new byte[8];
-        new SecureRandom().nextBytes(random);
-        String id = HexFormat.of().formatHex(random);
-        SilenceRecord proposed = record.setId(id).build();
+        SilenceRecord proposed = record.build();
         check(proposed);
-        return decisions.decide(stamp -> Commands.addSilence(stamp, proposed)).thenApply(view -> {
-            SilenceRecord silence = view.silences().get(id);
+        return decisions.decide(stamp -> Commands.addSilence(stamp, proposed).toBuilder().setSilenceAlternatives(proposed.getAlternativesCount() > 0).build()).thenApply(view -> {
+            SilenceRecord silence = view.silences().get(proposed.getId());
             if (silence == null) {
                 throw Decisions.full(
                         view.silences().size() + " silences are already active",

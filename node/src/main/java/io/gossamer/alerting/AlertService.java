@@ -3,6 +3,7 @@ package io.gossamer.alerting;
 import io.gossamer.alerting.config.NotificationConfig;
 import io.gossamer.alerting.match.LabelMatcher;
 import io.gossamer.alerting.match.Matchers;
+import io.gossamer.control.ControlView;
 import io.gossamer.control.service.Decisions;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.membership.MemberDirectory;
@@ -11,9 +12,13 @@ import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Fanout;
 import io.gossamer.core.rpc.Permission;
+import io.gossamer.core.rpc.Replies;
 import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.detect.Lapses;
 import io.gossamer.model.MembershipView;
+import io.gossamer.proto.AcknowledgeAlert;
 import io.gossamer.proto.AcknowledgeRequest;
+import io.gossamer.proto.AddNoteRequest;
 import io.gossamer.proto.AddSilenceReply;
 import io.gossamer.proto.AddSilenceRequest;
 import io.gossamer.proto.Alert;
@@ -185,7 +190,30 @@ public final class AlertService {
 
     public CompletableFuture<ChangeReply> acknowledge(AcknowledgeRequest request) {
         requireReplicated(request.getAlertId(), "acknowledged");
-        return commands.acknowledge(request);
+        ControlView view = replication.control().view();
+        AlertRecord alert = view.open().get(request.getAlertId());
+        if (alert == null || !wouldOverwrite(request, alert)) {
+            return commands.acknowledge(request);
+        }
+        String first = alert.getAcknowledged().getBy();
+        String already = "already acknowledged" + (first.isEmpty() ? "" : " by " + first);
+        if (request.getComment().isBlank()) {
+            return CompletableFuture.completedFuture(Replies.changed(already));
+        }
+        // The alerts of an incident are acknowledged one after another, with the same comment.
+        return notes.add(AddNoteRequest.newBuilder()
+                        .setAlertId(Lapses.lead(view, alert).getId())
+                        .setBy(request.getBy())
+                        .setText(request.getComment())
+                        .setRequestId("acknowledgement")
+                        .build())
+                .thenApply(added -> Replies.changed(already + "; your comment was added as a note"));
+    }
+
+    private static boolean wouldOverwrite(AcknowledgeRequest request, AlertRecord alert) {
+        AcknowledgeAlert first = alert.getAcknowledged();
+        boolean sameComment = first.getComment().isEmpty() || first.getComment().equals(request.getComment());
+        return alert.hasAcknowledged() && !(first.getBy().equals(request.getBy()) && sameComment);
     }
 
     private CompletableFuture<ChangeReply> close(CloseAlertRequest request) {
@@ -212,18 +240,19 @@ public final class AlertService {
     public CompletableFuture<AddSilenceReply> addSilence(AddSilenceRequest request) {
         Decisions.checkSeconds(request.getForSeconds(), false);
         Decisions.checkSeconds(request.getDelaySeconds(), true);
-        Matchers matchers = SilenceMatchers.of(request);
+        List<Matchers> sets = SilenceMatchers.sets(request);
+        Matchers all = new Matchers(sets.stream().flatMap(set -> set.all().stream()).toList());
         List<String> warnings =
-                SilenceMatchers.check(matchers, rules(), groupRuleNames.get(), replication.members(), customLabels());
+                SilenceMatchers.check(all, rules(), groupRuleNames.get(), replication.members(), customLabels());
 
-        AddSilenceReply.Builder reply = describe(matchers).addAllWarnings(warnings);
+        AddSilenceReply.Builder reply = describe(sets).addAllWarnings(warnings);
         return commands.addSilence(request)
                 .thenApply(added -> reply.setSilence(added.getSilence()).build());
     }
 
     private Set<String> customLabels() {
         Set<String> labels = new HashSet<>();
-        open().forEach(alert -> labels.addAll(alert.getLabelsMap().keySet()));
+        Stream.concat(open().stream(), replication.control().view().resolved().stream()).forEach(alert -> labels.addAll(alert.getLabelsMap().keySet()));
         context.config()
                 .section(NotificationConfig.SECTION)
                 .thresholds()
@@ -237,8 +266,9 @@ public final class AlertService {
         return labels;
     }
 
-    private AddSilenceReply.Builder describe(Matchers matchers) {
-        List<AlertRecord> matching = AlertViews.matching(open(), matchers);
+    private AddSilenceReply.Builder describe(List<Matchers> sets) {
+        Matchers matchers = sets.getFirst();
+        List<AlertRecord> matching = AlertViews.matching(open(), sets);
         AddSilenceReply.Builder reply = AddSilenceReply.newBuilder().setAlerts(matching.size());
         matching.stream()
                 .limit(MATCHES_LISTED_MAX)

@@ -3,6 +3,7 @@ package io.gossamer.alerting;
 import com.google.protobuf.Timestamp;
 import io.gossamer.alerting.match.Matchers;
 import io.gossamer.alerting.mute.SilenceRecords;
+import io.gossamer.alerting.mute.Silences;
 import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.control.ControlView;
@@ -145,13 +146,25 @@ final class AlertViews {
                 silence -> !request.getIncludeExpired() && silence.getEndsAt().getStateNanos() <= stateNanosNow);
         records.sort(Comparator.comparingLong(silence -> silence.getEndsAt().getStateNanos()));
         SilencesReply.Builder reply = SilencesReply.newBuilder();
-        records.forEach(record -> reply.addSilences(silence(record)));
+        List<AlertRecord> asked = request.getAlertIdsList().stream()
+                .distinct()
+                .flatMap(id -> view.alert(id).stream())
+                .toList();
+        for (SilenceRecord record : records) {
+            List<String> muted = asked.stream()
+                    .filter(alert -> Silences.mutes(record, alert, AlertLabels.of(alert), view, stateNanosNow))
+                    .map(AlertRecord::getId)
+                    .toList();
+            if (request.getAlertIdsCount() == 0 || !muted.isEmpty()) {
+                reply.addSilences(silence(record).toBuilder().addAllAlertIds(muted));
+            }
+        }
         return reply.build();
     }
 
-    static List<AlertRecord> matching(Collection<AlertRecord> alerts, Matchers matchers) {
+    static List<AlertRecord> matching(Collection<AlertRecord> alerts, List<Matchers> alternatives) {
         return alerts.stream()
-                .filter(alert -> matchers.matches(AlertLabels.of(alert)))
+                .filter(alert -> alternatives.stream().anyMatch(matchers -> matchers.matches(AlertLabels.of(alert))))
                 .toList();
     }
 
@@ -160,6 +173,7 @@ final class AlertViews {
                 .setId(record.getId())
                 .putAllMatchers(record.getMatchersMap())
                 .addAllExpressions(record.getExpressionsList())
+                .addAllAlternatives(record.getAlternativesList())
                 .setStartsAt(timestamp(SilenceRecords.startUnixMillis(record)))
                 .setEndsAt(timestamp(record.getEndsAt()))
                 .setCreatedBy(record.getBy())

@@ -272,6 +272,8 @@ final class AlertmanagerApi {
         AddSilenceRequest.Builder request =
                 AlertmanagerJson.request(body, context.unixMillis().getAsLong()).toBuilder();
         call.caller().person().or(call.caller()::principal).ifPresent(request::setBy);
+        // This API cannot express alternatives, so an update keeps them.
+        replaced.ifPresent(old -> request.addAllAlternatives(old.getAlternativesList()));
         return service.addSilence(request.build()).thenCompose(added -> {
             JsonObject reply = object("silenceID", added.getSilence().getId());
             return replaced.isPresent()

@@ -50,6 +50,7 @@ record MaintenanceService(MemberDirectory members, ReplicationModule replication
         long nanos = (long) Math.ceil(request.getForSeconds() * 1e9);
         // The new one comes first, so that nothing is sent between the two.
         return commands.addSilence(SilenceRecord.newBuilder()
+                        .setId(RecordIds.random())
                         .putMatchers(Maintenance.LABEL, scope)
                         .setForNanos(nanos)
                         .setBy(request.getBy())

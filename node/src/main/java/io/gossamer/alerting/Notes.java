@@ -14,7 +14,6 @@ import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.NoteRecord;
 import io.gossamer.text.Escape;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 
@@ -39,7 +38,7 @@ final class Notes {
             throw unknown(request);
         }
         NoteRecord note = NoteRecord.newBuilder()
-                .setId(UUID.randomUUID().toString())
+                .setId(RecordIds.of(request, request.getRequestId()))
                 .setAlertId(request.getAlertId())
                 .setBy(ControlLimits.shortened(request.getBy()))
                 .setText(text)

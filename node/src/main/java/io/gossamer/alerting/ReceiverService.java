@@ -152,7 +152,7 @@ final class ReceiverService {
                 .setRoutingFingerprint(receivers.routingFingerprint());
         receivers.entries().forEach((name, entry) -> {
             DeliveryHealth.Totals totals = deliveries.health().totals(name);
-            String healthy = totals.sent() + totals.failed() == 0 ? "unused" : "ok";
+            String healthy = totals.sent() == 0 ? "unused" : "ok";
             ReceiverStatus.Builder status = reply.addReceiversBuilder()
                     .setName(name)
                     .setType(entry.type())
@@ -286,6 +286,7 @@ final class ReceiverService {
                         deliveries.health().record(name, delivery);
                         reportPassedTest(name);
                     } else {
+                        deliveries.health().countFailed(name);
                         LOG.warn("Test message to receiver {} failed: {}", name, delivery.cause());
                     }
                     return TestReceiverReply.newBuilder()

@@ -61,10 +61,21 @@ final class SilenceMatchers {
     private SilenceMatchers() {}
 
     static Matchers of(AddSilenceRequest request) {
+        return of(request.getExpressionsList(), request.getMatchersMap());
+    }
+
+    /** The request's matchers, and then each alternative. */
+    static List<Matchers> sets(AddSilenceRequest request) {
+        return Stream.concat(
+                        Stream.of(of(request)),
+                        request.getAlternativesList().stream().map(set -> of(List.of(), set.getMatchersMap())))
+                .toList();
+    }
+
+    private static Matchers of(List<String> expressions, Map<String, String> values) {
         try {
-            List<LabelMatcher> all =
-                    new ArrayList<>(Matchers.parse(request.getExpressionsList()).all());
-            request.getMatchersMap().forEach((label, value) -> all.addAll(LabelMatcher.unquoted(label, value)));
+            List<LabelMatcher> all = new ArrayList<>(Matchers.parse(expressions).all());
+            all.addAll(Matchers.of(values).all());
             if (all.isEmpty() || all.stream().allMatch(matcher -> !matcher.isNegative() && matcher.matches(null))) {
                 throw CallFailure.invalid(
                         "this silence would silence everything",
@@ -82,7 +93,7 @@ final class SilenceMatchers {
     }
 
     /**
-     * Rejects unknown labels, rules and severities. {@code otherLabels} are those of open alerts, targets and threshold rules. The alerts
+     * Rejects unknown labels, rules and severities. {@code otherLabels} are those of recent alerts, targets and threshold rules. The alerts
      * of rule groups may have any label, so with such rules an unknown one is only returned as a warning.
      */
     static List<String> check(

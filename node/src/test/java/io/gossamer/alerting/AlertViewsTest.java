@@ -118,13 +118,13 @@ class AlertViewsTest {
                         "b", alert("b", "link_down", "db2"),
                         "c", alert("c", "link_down", "web1")),
                 List.of());
-        assertThat(AlertViews.matching(view.open().values(), Matchers.parse(List.of("node=db*")))
+        assertThat(AlertViews.matching(view.open().values(), List.of(Matchers.parse(List.of("node=db*"))))
                         .size())
                 .isEqualTo(2);
-        assertThat(AlertViews.matching(view.open().values(), Matchers.parse(List.of("rule=link_down", "node=db*")))
+        assertThat(AlertViews.matching(view.open().values(), List.of(Matchers.parse(List.of("rule=link_down", "node=db*"))))
                         .size())
                 .isEqualTo(1);
-        assertThat(AlertViews.matching(view.open().values(), Matchers.parse(List.of("rule=nonsense")))
+        assertThat(AlertViews.matching(view.open().values(), List.of(Matchers.parse(List.of("rule=nonsense"))))
                         .size())
                 .isZero();
     }

@@ -10,7 +10,10 @@ import java.util.Locale;
 public enum Capability {
 
     /** Removal of replaced credentials from the history of the mesh-wide configuration. */
-    CONFIG_REDACTION(23);
+    CONFIG_REDACTION(23),
+
+    /** One silence for alerts that have no matchers in common, such as those of an incident. */
+    SILENCE_ALTERNATIVES(24);
 
     /** Bits 0 to 18 and 21. Every release in a mesh has these features, but 0.7 still looks for their bits. */
     private static final long COMMON = (1L << 19) - 1 | 1L << 21;

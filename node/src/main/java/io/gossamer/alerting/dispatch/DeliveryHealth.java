@@ -40,9 +40,8 @@ public final class DeliveryHealth {
     public synchronized void record(String receiver, Delivery delivery) {
         String error = delivery.cause();
         String previous = errors.put(receiver, error);
-        Totals before = totals(receiver);
         if (error.isEmpty()) {
-            totals.put(receiver, new Totals(before.sent() + 1, before.failed(), clock.wallMillis()));
+            countSent(receiver);
             reportedNanos.remove(receiver);
             if (previous != null && !previous.isEmpty()) {
                 String text = "Delivery to receiver " + receiver + " works again";
@@ -51,7 +50,7 @@ public final class DeliveryHealth {
             }
             return;
         }
-        totals.put(receiver, new Totals(before.sent(), before.failed() + 1, before.lastSentUnixMillis()));
+        countFailed(receiver);
         Long reported = reportedNanos.get(receiver);
         if (reported == null || clock.monotonicNanos() - reported >= REPORT_INTERVAL_NANOS) {
             reportedNanos.put(receiver, clock.monotonicNanos());
@@ -66,6 +65,12 @@ public final class DeliveryHealth {
     public synchronized void countSent(String receiver) {
         Totals before = totals(receiver);
         totals.put(receiver, new Totals(before.sent() + 1, before.failed(), clock.wallMillis()));
+    }
+
+    /** Counts a failure, without changing the receiver's state. */
+    public synchronized void countFailed(String receiver) {
+        Totals before = totals(receiver);
+        totals.put(receiver, new Totals(before.sent(), before.failed() + 1, before.lastSentUnixMillis()));
     }
 
     public static String describe(String receiver, String error) {

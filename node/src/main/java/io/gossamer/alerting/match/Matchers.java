@@ -26,6 +26,13 @@ public record Matchers(List<LabelMatcher> all) {
                 .toList());
     }
 
+    /** From each label's exact value or prefix. Throws IllegalArgumentException with a message for the user. */
+    public static Matchers of(Map<String, String> values) {
+        return new Matchers(values.entrySet().stream()
+                .flatMap(entry -> LabelMatcher.unquoted(entry.getKey(), entry.getValue()).stream())
+                .toList());
+    }
+
     /** Throws IllegalArgumentException for contradictions such as {@code node=a node=b}. */
     public Matchers requireSatisfiable() {
         for (LabelMatcher one : all) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Converts between matchers and the two forms in which a silence stores them. Thread-safe. */
 public final class SilenceRecords {
@@ -20,7 +21,7 @@ public final class SilenceRecords {
     private static final int CACHED_MAX = 1_000;
 
     /** Every evaluation compares every silence with every alert, so each is compiled once. */
-    private static final Map<SilenceRecord, Matchers> COMPILED = new ConcurrentHashMap<>();
+    private static final Map<SilenceRecord, List<Matchers>> COMPILED = new ConcurrentHashMap<>();
 
     private SilenceRecords() {}
 
@@ -50,24 +51,35 @@ public final class SilenceRecords {
         return Optional.of(map);
     }
 
-    /** A record that this version cannot read matches nothing. */
+    /** Its matchers without the alternatives. A record that this version cannot read matches nothing. */
     public static Matchers matchers(SilenceRecord silence) {
+        return matcherSets(silence).getFirst();
+    }
+
+    /** Its matchers, and then each alternative. */
+    static List<Matchers> matcherSets(SilenceRecord silence) {
         if (COMPILED.size() > CACHED_MAX) {
             COMPILED.clear();
         }
         return COMPILED.computeIfAbsent(silence, SilenceRecords::compile);
     }
 
-    private static Matchers compile(SilenceRecord silence) {
+    static boolean matches(SilenceRecord silence, Map<String, String> labels) {
+        return matcherSets(silence).stream().anyMatch(matchers -> matchers.matches(labels));
+    }
+
+    private static List<Matchers> compile(SilenceRecord silence) {
         try {
-            Matchers matchers = silence.getExpressionsCount() > 0
+            Matchers first = silence.getExpressionsCount() > 0
                     ? Matchers.parse(silence.getExpressionsList())
-                    : new Matchers(silence.getMatchersMap().entrySet().stream()
-                            .flatMap(entry -> LabelMatcher.unquoted(entry.getKey(), entry.getValue()).stream())
-                            .toList());
-            return matchers.all().isEmpty() ? NOTHING : matchers;
+                    : Matchers.of(silence.getMatchersMap());
+            return Stream.concat(
+                            Stream.of(first),
+                            silence.getAlternativesList().stream().map(set -> Matchers.of(set.getMatchersMap())))
+                    .map(matchers -> matchers.all().isEmpty() ? NOTHING : matchers)
+                    .toList();
         } catch (IllegalArgumentException unreadable) {
-            return NOTHING;
+            return List.of(NOTHING);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.gossamer.alerting.mute;
 
+import io.gossamer.alerting.match.Matchers;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Rules;
@@ -30,9 +31,7 @@ public final class Silences {
             ControlView view, AlertRecord alert, Optional<Detection> detection, long stateNanosNow) {
         Map<String, String> labels = view.silences().isEmpty() ? Map.of() : AlertLabels.of(alert);
         for (SilenceRecord silence : view.silences().values()) {
-            if (SilenceRecords.isActive(silence, stateNanosNow)
-                    && (Maintenance.mutes(silence, alert, view, stateNanosNow)
-                            || SilenceRecords.matchers(silence).matches(labels))) {
+            if (mutes(silence, alert, labels, view, stateNanosNow)) {
                 return silence.getId();
             }
         }
@@ -41,6 +40,13 @@ public final class Silences {
                         .filter(found -> isCutFromDrainedOnly(view, found.sides(), stateNanosNow))
                         .isPresent();
         return drained ? "drain" : "";
+    }
+
+    /** Whether the silence is in force and applies to the alert, which has these {@link AlertLabels}. */
+    public static boolean mutes(
+            SilenceRecord silence, AlertRecord alert, Map<String, String> labels, ControlView view, long stateNanosNow) {
+        return SilenceRecords.isActive(silence, stateNanosNow)
+                && (Maintenance.mutes(silence, alert, view, stateNanosNow) || SilenceRecords.matches(silence, labels));
     }
 
     /** Of the sides of a cut, at most one has a node that is not in maintenance: two hosts that are switched off together. */
@@ -57,19 +63,17 @@ public final class Silences {
      * wants to hear of two hosts that die together tomorrow.
      */
     static boolean isSilencedAtLarge(ControlView view, AlertRecord alert, long stateNanosNow) {
-        List<SilenceRecord> silences = view.silences().values().stream()
-                .filter(silence -> SilenceRecords.isActive(silence, stateNanosNow) && matches(silence, alert))
+        Map<String, String> labels = AlertLabels.of(alert);
+        List<Matchers> matching = view.silences().values().stream()
+                .filter(silence -> SilenceRecords.isActive(silence, stateNanosNow))
+                .flatMap(silence -> SilenceRecords.matcherSets(silence).stream())
+                .filter(matchers -> matchers.matches(labels))
                 .toList();
-        return !silences.isEmpty()
-                && silences.stream()
-                        .flatMap(silence -> SilenceRecords.matchers(silence).all().stream())
+        return !matching.isEmpty()
+                && matching.stream()
+                        .flatMap(matchers -> matchers.all().stream())
                         .noneMatch(matcher -> !matcher.isNegative()
                                 && List.of("id", Rules.CUT_OFF).contains(matcher.name()));
-    }
-
-    /** Whether it is in force is not asked. */
-    public static boolean matches(SilenceRecord silence, AlertRecord alert) {
-        return SilenceRecords.matchers(silence).matches(AlertLabels.of(alert));
     }
 
     /** Its own alerts, and those of links with it at one end. */

@@ -10,7 +10,10 @@ import io.gossamer.proto.Silence;
 import io.gossamer.proto.SilencesReply;
 import io.gossamer.proto.SilencesRequest;
 import java.time.Duration;
+import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -45,14 +48,7 @@ public final class SilencesVerb extends ReadVerb<SilencesReply> {
                                     + (wait.toSeconds() > 0
                                             ? " (starts in " + Units.age(wait.toMillis() / 1e3) + ")"
                                             : "")),
-                    Cell.of(String.join(
-                            " ",
-                            silence.getExpressionsCount() > 0
-                                    ? silence.getExpressionsList()
-                                    : new TreeMap<>(silence.getMatchersMap())
-                                            .entrySet().stream()
-                                                    .map(each -> each.getKey() + "=" + each.getValue())
-                                                    .toList())),
+                    Cell.of(matchers(silence)),
                     Cell.of(silence.getCreatedBy()),
                     Cell.of(silence.getComment()));
         }
@@ -61,5 +57,19 @@ public final class SilencesVerb extends ReadVerb<SilencesReply> {
         } else {
             page.table(table);
         }
+    }
+
+    private static String matchers(Silence silence) {
+        String first = silence.getExpressionsCount() > 0
+                ? String.join(" ", silence.getExpressionsList())
+                : pairs(silence.getMatchersMap());
+        return Stream.concat(Stream.of(first), silence.getAlternativesList().stream().map(set -> pairs(set.getMatchersMap())))
+                .collect(Collectors.joining(", or "));
+    }
+
+    private static String pairs(Map<String, String> matchers) {
+        return new TreeMap<>(matchers).entrySet().stream()
+                .map(each -> each.getKey() + "=" + each.getValue())
+                .collect(Collectors.joining(" "));
     }
 }

@@ -4,6 +4,8 @@ import io.gossamer.config.GossamerConfig;
 import io.gossamer.model.Endpoint;
 import io.gossamer.proto.InviteReply;
 import io.gossamer.text.Escape;
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -29,7 +31,8 @@ public final class JoinLines {
                 " --join " + Escape.shell(seeds.stream().map(Endpoint::toString).collect(Collectors.joining(",")))
                         + sharedFlags(config, !secret.isEmpty());
         InviteReply.Builder reply = InviteReply.newBuilder().setContainsSecret(!secret.isEmpty());
-        if (secret.isEmpty() && !SecurityConfig.of(config).allowNoSecret()) {
+        boolean localOnly = secret.isEmpty() && !SecurityConfig.of(config).allowNoSecret();
+        if (localOnly) {
             reply.setCommand("gossamer agent" + flags)
                     .addNotes(
                             "This mesh has no secret, so only nodes on this host can join. `gossamer init` sets up a mesh for other hosts.");
@@ -42,6 +45,10 @@ public final class JoinLines {
             reply.setCommand(pipe + "gossamer init --secret-file -" + flags + " && gossamer agent")
                     .setServiceCommand(pipe + "sudo gossamer init --service --secret-file -" + flags);
         }
+        if (!localOnly && seeds.stream().allMatch(JoinLines::isLoopback)) {
+            reply.addNotes(
+                    "This line has a loopback address, which another host cannot reach. Set network.bind or network.advertise to an address that it can, and get the line again.");
+        }
         if (!config.probe().authentication().key().isEmpty()) {
             reply.addNotes("Also set probe.authentication.key on the new host.");
         }
@@ -49,6 +56,11 @@ public final class JoinLines {
             reply.addNotes("Also set tls.peer.ca_file, and the new host's own certificate.");
         }
         return reply.build();
+    }
+
+    private static boolean isLoopback(Endpoint seed) {
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(seed.host());
+        return address == null ? seed.host().equals("localhost") : address.isLoopbackAddress();
     }
 
     private static String sharedFlags(GossamerConfig config, boolean throughInit) {

@@ -291,8 +291,9 @@ final class Credentials {
                                 : "is a mask, but no value is stored for it; give the real value");
             }
             if (moved.isPresent()) {
+                String others = String.join(" and ", kept.subList(1, kept.size()));
                 throw new WrongValueException(
-                        item.place(), part, "must be given again, because " + moved.get() + " has changed");
+                        item.place(), part, "must be given again, because " + moved.get() + " has changed" + (others.isEmpty() ? "" : "; so must " + others));
             }
         }
         return new Mapping(fields, item.place());

@@ -1,5 +1,6 @@
 package io.gossamer.network.targets;
 
+import com.google.protobuf.TextFormat;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.control.Commands;
@@ -10,6 +11,7 @@ import io.gossamer.core.membership.MemberMapper;
 import io.gossamer.core.membership.MemberNames;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Replies;
+import io.gossamer.core.tls.Sha256;
 import io.gossamer.detect.target.TargetJudgement;
 import io.gossamer.model.Member;
 import io.gossamer.model.MembershipView;
@@ -37,6 +39,7 @@ import io.gossamer.proto.TargetsReply;
 import io.gossamer.proto.TargetsRequest;
 import io.gossamer.text.Escape;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
@@ -85,6 +88,9 @@ final class TargetCatalog {
         SortedSet<NodeId> silent = new TreeSet<>(
                 VantageRule.parse(target.getFrom()).choose(picture.membership().members(), target.getName()));
         SortedSet<NodeId> chosen = new TreeSet<>(silent);
+        if (chosen.isEmpty()) {
+            status.setText("not probed, because no running node matches " + target.getFrom());
+        }
         for (TargetEvidence each : picture.targets().getOrDefault(target.getName(), List.of())) {
             boolean current =
                     each.summary().getTargetStateNanos() == target.getAt().getStateNanos();
@@ -153,7 +159,19 @@ final class TargetCatalog {
         if (target.getRttNanosMax() > 0) {
             status.setRttSecondsMax(target.getRttNanosMax() / 1e9);
         }
-        return status;
+        // Only masked values go into the version, so that it cannot confirm a guessed password.
+        String shown = target.getAt().getStateNanos() + TextFormat.printer().printToString(status);
+        return status.setVersion(HexFormat.of().formatHex(Sha256.of(shown), 0, 8))
+                .setDefaultTimeout(TargetDefinitions.hasDefaultTimeout(target));
+    }
+
+    private static void requireVersion(TargetRecord target, String expected) {
+        if (!expected.isEmpty() && !expected.equals(described(target).getVersion())) {
+            throw new CallFailure(
+                    CallFailure.Kind.CONFLICT,
+                    "target " + target.getName() + " was changed meanwhile",
+                    "read it again, and repeat your change");
+        }
     }
 
     CompletableFuture<AddTargetReply> add(AddTargetRequest request) {
@@ -180,9 +198,17 @@ final class TargetCatalog {
         });
     }
 
-    /** A client never sees a target's credentials, so it cannot send them back: the stored ones stay. */
     CompletableFuture<ApplyTargetsReply> edit(AddTargetRequest request) {
-        TargetRecord stored = known(request.getName());
+        return decisions.decide(Commands::tick).thenCompose(view -> {
+            TargetRecord stored = known(request.getName());
+            requireVersion(stored, request.getExpectedVersion());
+            TargetRecord edited = define(withCredentials(request, stored));
+            return execute(TargetPlan.of(view.targets(), List.of(edited), false), view);
+        });
+    }
+
+    /** A client never sees a target's credentials, so it cannot send them back: the stored ones stay. */
+    private static AddTargetRequest withCredentials(AddTargetRequest request, TargetRecord stored) {
         AddTargetRequest.Builder edited = request.toBuilder().setName(stored.getName());
         boolean sameUrl = request.getUrl().equals(maskedUrl(stored));
         if (sameUrl) {
@@ -201,10 +227,7 @@ final class TargetCatalog {
             }
             edited.setOptions(options);
         }
-        return apply(ApplyTargetsRequest.newBuilder()
-                .addTargets(edited)
-                .setBy(request.getBy())
-                .build());
+        return edited.build();
     }
 
     CompletableFuture<ApplyTargetsReply> apply(ApplyTargetsRequest request) {
@@ -269,7 +292,7 @@ final class TargetCatalog {
                 ? new CallFailure(
                         CallFailure.Kind.CONFLICT,
                         "a target named '" + name + "' already exists",
-                        "choose another --name, or run: gossamer target rm " + Escape.shell(name))
+                        "choose another name, or run: gossamer target rm " + Escape.shell(name))
                 : new CallFailure(
                         CallFailure.Kind.BUSY, "the target list is full", "remove one with `gossamer target rm`");
     }
@@ -325,6 +348,7 @@ final class TargetCatalog {
                     "no target has exactly that URL",
                     "to remove the similar one, run: gossamer target rm " + Escape.shell(name));
         }
+        requireVersion(target, request.getExpectedVersion());
         return decisions
                 .decide(stamp -> Commands.removeTarget(stamp, name, request.getBy()))
                 .thenApply(after -> Replies.changed("Removed target " + name));

@@ -46,7 +46,7 @@ public final class TargetDefinitions {
         double every = request.getEverySeconds() == 0 ? 10 : request.getEverySeconds();
         require(every >= 1 && every <= 3_600, "every", "must be from 1s to 1h");
         double timeout =
-                request.getTimeoutSeconds() == 0 ? Math.min(5, Math.max(1, every / 3)) : request.getTimeoutSeconds();
+                request.getTimeoutSeconds() == 0 ? defaultTimeoutSeconds(every) : request.getTimeoutSeconds();
         require(
                 timeout >= 0.1 && timeout <= Math.min(every, 30),
                 "wait",
@@ -54,7 +54,7 @@ public final class TargetDefinitions {
         require(
                 request.getRttSecondsMax() >= 0 && request.getRttSecondsMax() <= timeout,
                 "max_rtt",
-                "must not exceed the wait of " + seconds(timeout));
+                "must not exceed the timeout of " + seconds(timeout));
         checkLabels(request.getLabelsMap());
         TargetRecord.Builder builder = TargetRecord.newBuilder()
                 .setName(name)
@@ -81,6 +81,15 @@ public final class TargetDefinitions {
                 "size",
                 "the target takes " + record.getSerializedSize() + " bytes; the limit is " + bytesMax);
         return TargetSpec.of(record).record();
+    }
+
+    private static double defaultTimeoutSeconds(double everySeconds) {
+        return Math.clamp(everySeconds / 3, 1, 5);
+    }
+
+    /** Whether the timeout is the one that a request without a timeout gets. */
+    public static boolean hasDefaultTimeout(TargetRecord target) {
+        return Math.abs(target.getTimeoutNanos() / 1e9 - defaultTimeoutSeconds(target.getEveryNanos() / 1e9)) < 1e-6;
     }
 
     /** Whether only nodes with the target options capability understand the record. */

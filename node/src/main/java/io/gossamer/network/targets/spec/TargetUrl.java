@@ -81,6 +81,9 @@ public record TargetUrl(Scheme scheme, String host, int port, String path, Strin
         if (Url.hasScheme(text)) {
             return Url.parse(text);
         }
+        if (text.matches("(?i)(https?|tcp|tls|dns|icmp|grpcs?)([:;]/|//).*")) {
+            throw new IllegalArgumentException("the scheme must be followed by ://, as in https://example.org/");
+        }
         if (text.matches("[^/@?]+:\\d+")) {
             throw new IllegalArgumentException(
                     "'" + text + "' is ambiguous: write tcp://" + text + " or http://" + text);
