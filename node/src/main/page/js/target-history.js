@@ -7,8 +7,8 @@ import { Outlook } from "./outlook.js";
 import { Card } from "./parts.js";
 import { share } from "./reports.js";
 import { setQuery } from "./route.js";
+import { useTargetSums } from "./target-sums.js";
 import { secondsAt } from "./time-chart.js";
-import { refreshOf, sinceUntil } from "./time-range.js";
 import { clock } from "./words.js";
 
 /** @typedef {import("./time-range.js").Range} Range */
@@ -18,9 +18,7 @@ const BARS = 60;
 
 /** Probe counts by target and step, summed over the probing hosts. @param {boolean} wanted @param {Range} range @param {string} [name] */
 export function useUptime(wanted, range, name) {
-  const step = Math.ceil(stepOf(range, BARS) / 60) * 60;
-  // The selector cannot spell a name with these characters.
-  const { data, failure } = useGet(wanted ? "aggregate" : null, { ...sinceUntil(range), targets: true, by: "node", to: /[=,]/.test(name) ? "" : name, step: step + "s" }, refreshOf(range));
+  const { data, failure, step } = useTargetSums(wanted, range, stepOf(range, BARS), name);
   /** @type {Map<string, Map<number, {sent: number, lost: number}>>} */
   const targets = new Map();
   for (const { to, points } of data?.groups ?? []) {

@@ -10,6 +10,7 @@ import { href, linkTo, nodeTo } from "../route.js";
 import { FAILING_RATIO } from "../tracing/shared.js";
 import { RequestCharts } from "./request-charts.js";
 import { RuleSeries } from "./rule-series.js";
+import { TargetCharts } from "./target-charts.js";
 
 const GONE_RULES = ["node_unreachable", "node_stopped"];
 const GUILTY_CALLS = { load: () => import("./guilty-calls.js") };
@@ -37,7 +38,7 @@ export function OnsetCharts({ incident, changes, range, time }) {
 
   if (labels.target && !labels.rule_group) {
     cards.push(card(`Probes of ${labels.target}` + (witness ? ` from ${witness}` : ""), "Open target", href("targets", [labels.target], time),
-      html`<${LinkCharts} from=${witness} target=${labels.target} ...${common} />`));
+      html`<${TargetCharts} from=${witness} target=${labels.target} ...${common} />`));
   } else if (labels.from && labels.to) {
     cards.push(card(`${labels.from} → ${labels.to}`, "Open link", linkTo(labels.from, labels.to, time), html`<${LinkCharts} from=${labels.from} to=${labels.to} ...${common} />`));
   } else if (host && witness && GONE_RULES.includes(rule)) {

@@ -119,17 +119,21 @@ final class AlertCommands {
     CompletableFuture<AddSilenceReply> addSilence(SilenceRecord.Builder record) {
         SilenceRecord proposed = record.build();
         check(proposed);
-        return decisions.decide(stamp -> Commands.addSilence(stamp, proposed).toBuilder().setSilenceAlternatives(proposed.getAlternativesCount() > 0).build()).thenApply(view -> {
-            SilenceRecord silence = view.silences().get(proposed.getId());
-            if (silence == null) {
-                throw Decisions.full(
-                        view.silences().size() + " silences are already active",
-                        "`gossamer alerts unsilence ID` ends one");
-            }
-            return AddSilenceReply.newBuilder()
-                    .setSilence(AlertViews.silence(silence))
-                    .build();
-        });
+        return decisions
+                .decide(stamp -> Commands.addSilence(stamp, proposed).toBuilder()
+                        .setSilenceAlternatives(proposed.getAlternativesCount() > 0)
+                        .build())
+                .thenApply(view -> {
+                    SilenceRecord silence = view.silences().get(proposed.getId());
+                    if (silence == null) {
+                        throw Decisions.full(
+                                view.silences().size() + " silences are already active",
+                                "`gossamer alerts unsilence ID` ends one");
+                    }
+                    return AddSilenceReply.newBuilder()
+                            .setSilence(AlertViews.silence(silence))
+                            .build();
+                });
     }
 
     private static void check(SilenceRecord silence) {

@@ -241,7 +241,8 @@ public final class AlertService {
         Decisions.checkSeconds(request.getForSeconds(), false);
         Decisions.checkSeconds(request.getDelaySeconds(), true);
         List<Matchers> sets = SilenceMatchers.sets(request);
-        Matchers all = new Matchers(sets.stream().flatMap(set -> set.all().stream()).toList());
+        Matchers all =
+                new Matchers(sets.stream().flatMap(set -> set.all().stream()).toList());
         List<String> warnings =
                 SilenceMatchers.check(all, rules(), groupRuleNames.get(), replication.members(), customLabels());
 
@@ -252,7 +253,8 @@ public final class AlertService {
 
     private Set<String> customLabels() {
         Set<String> labels = new HashSet<>();
-        Stream.concat(open().stream(), replication.control().view().resolved().stream()).forEach(alert -> labels.addAll(alert.getLabelsMap().keySet()));
+        Stream.concat(open().stream(), replication.control().view().resolved().stream())
+                .forEach(alert -> labels.addAll(alert.getLabelsMap().keySet()));
         context.config()
                 .section(NotificationConfig.SECTION)
                 .thresholds()

@@ -121,7 +121,8 @@ class AlertViewsTest {
         assertThat(AlertViews.matching(view.open().values(), List.of(Matchers.parse(List.of("node=db*"))))
                         .size())
                 .isEqualTo(2);
-        assertThat(AlertViews.matching(view.open().values(), List.of(Matchers.parse(List.of("rule=link_down", "node=db*"))))
+        assertThat(AlertViews.matching(
+                                view.open().values(), List.of(Matchers.parse(List.of("rule=link_down", "node=db*"))))
                         .size())
                 .isEqualTo(1);
         assertThat(AlertViews.matching(view.open().values(), List.of(Matchers.parse(List.of("rule=nonsense"))))

@@ -3,12 +3,15 @@ package io.gossamer.alerting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.gossamer.alerting.mute.Silences;
 import io.gossamer.control.Commands;
 import io.gossamer.control.ControlLimits;
 import io.gossamer.control.ControlState;
 import io.gossamer.control.NoteTable;
+import io.gossamer.control.raft.CapabilityGuard;
 import io.gossamer.control.service.Decisions;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
 import io.gossamer.proto.AcknowledgeRequest;
@@ -22,8 +25,11 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.AlertsReply;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.Command;
+import io.gossamer.proto.MatcherSet;
 import io.gossamer.proto.StateStamp;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
@@ -90,6 +96,32 @@ class DecisionsTest {
         assertThat(control.view().silences())
                 .containsOnlyKeys(reply.getSilence().getId());
         assertThat(reply.getSilence().getCreatedBy()).isEqualTo("me");
+    }
+
+    @Test
+    void aSilenceThatIsSentAgainIsAddedOnce() {
+        AddSilenceRequest request = silence().setRequestId("r1").build();
+        assertThat(commands.addSilence(request).join())
+                .isEqualTo(commands.addSilence(request).join());
+        assertThat(control.view().silences()).hasSize(1);
+        assertThat(CapabilityGuard.requiredBy(unapplied)).isEmpty();
+    }
+
+    @Test
+    void aSilenceWithAlternativesMutesEachAndNeedsUpgradedVoters() {
+        commands.addSilence(silence()
+                        .addAlternatives(MatcherSet.newBuilder().putMatchers("target", "shop"))
+                        .build())
+                .join();
+        assertThat(CapabilityGuard.requiredBy(unapplied)).containsExactly(Capability.SILENCE_ALTERNATIVES);
+        assertThat(List.of(Map.of("node", "n1"), Map.of("target", "shop"), Map.of("target", "blog")))
+                .extracting(labels -> Silences.silencedBy(
+                                control.view(),
+                                AlertRecord.newBuilder().putAllLabels(labels).build(),
+                                Optional.empty(),
+                                0)
+                        .isEmpty())
+                .containsExactly(false, false, true);
     }
 
     @Test

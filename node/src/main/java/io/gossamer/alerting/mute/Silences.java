@@ -44,7 +44,11 @@ public final class Silences {
 
     /** Whether the silence is in force and applies to the alert, which has these {@link AlertLabels}. */
     public static boolean mutes(
-            SilenceRecord silence, AlertRecord alert, Map<String, String> labels, ControlView view, long stateNanosNow) {
+            SilenceRecord silence,
+            AlertRecord alert,
+            Map<String, String> labels,
+            ControlView view,
+            long stateNanosNow) {
         return SilenceRecords.isActive(silence, stateNanosNow)
                 && (Maintenance.mutes(silence, alert, view, stateNanosNow) || SilenceRecords.matches(silence, labels));
     }

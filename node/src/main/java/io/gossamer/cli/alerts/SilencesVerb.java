@@ -63,13 +63,16 @@ public final class SilencesVerb extends ReadVerb<SilencesReply> {
         String first = silence.getExpressionsCount() > 0
                 ? String.join(" ", silence.getExpressionsList())
                 : pairs(silence.getMatchersMap());
-        return Stream.concat(Stream.of(first), silence.getAlternativesList().stream().map(set -> pairs(set.getMatchersMap())))
+        return Stream.concat(
+                        Stream.of(first),
+                        silence.getAlternativesList().stream().map(set -> pairs(set.getMatchersMap())))
                 .collect(Collectors.joining(", or "));
     }
 
     private static String pairs(Map<String, String> matchers) {
-        return new TreeMap<>(matchers).entrySet().stream()
-                .map(each -> each.getKey() + "=" + each.getValue())
-                .collect(Collectors.joining(" "));
+        return new TreeMap<>(matchers)
+                .entrySet().stream()
+                        .map(each -> each.getKey() + "=" + each.getValue())
+                        .collect(Collectors.joining(" "));
     }
 }

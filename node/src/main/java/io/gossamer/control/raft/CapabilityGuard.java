@@ -20,7 +20,8 @@ import java.util.Set;
 public final class CapabilityGuard {
     private record Fields(int first, int last, Capability capability) {}
 
-    private static final List<Fields> FIELDS = List.of(new Fields(210, 214, Capability.CONFIG_REDACTION), new Fields(215, 219, Capability.SILENCE_ALTERNATIVES));
+    private static final List<Fields> FIELDS = List.of(
+            new Fields(210, 214, Capability.CONFIG_REDACTION), new Fields(215, 219, Capability.SILENCE_ALTERNATIVES));
 
     private CapabilityGuard() {}
 

@@ -293,7 +293,10 @@ final class Credentials {
             if (moved.isPresent()) {
                 String others = String.join(" and ", kept.subList(1, kept.size()));
                 throw new WrongValueException(
-                        item.place(), part, "must be given again, because " + moved.get() + " has changed" + (others.isEmpty() ? "" : "; so must " + others));
+                        item.place(),
+                        part,
+                        "must be given again, because " + moved.get() + " has changed"
+                                + (others.isEmpty() ? "" : "; so must " + others));
             }
         }
         return new Mapping(fields, item.place());

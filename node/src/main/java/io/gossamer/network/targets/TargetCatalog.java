@@ -186,14 +186,15 @@ final class TargetCatalog {
         TargetChanges creation =
                 plan.batches().get(0).toBuilder().setCreateOnly(true).build();
         MeshPicture now = picture.get();
-        TargetStatus.Builder status = described(target).setVerdict(TargetVerdict.TARGET_UNKNOWN);
-        VantageRule.parse(target.getFrom())
-                .choose(now.membership().members(), target.getName())
-                .forEach(node -> status.addVantages(at(now, node).setReach("unknown")));
         return change(creation, plan.many()).thenApply(after -> {
             if (!TargetPlan.isIn(after.targets(), target)) {
                 throw refused(after, target.getName()); // a concurrent request came first
             }
+            TargetStatus.Builder status = described(after.targets().getOrDefault(target.getName(), target))
+                    .setVerdict(TargetVerdict.TARGET_UNKNOWN);
+            VantageRule.parse(target.getFrom())
+                    .choose(now.membership().members(), target.getName())
+                    .forEach(node -> status.addVantages(at(now, node).setReach("unknown")));
             return AddTargetReply.newBuilder().setTarget(status).build();
         });
     }

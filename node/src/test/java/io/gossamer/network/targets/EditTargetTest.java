@@ -7,6 +7,7 @@ import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.daemon.EmbeddedNode;
 import io.gossamer.proto.AddTargetRequest;
 import io.gossamer.proto.ProbeOptions;
+import io.gossamer.proto.RemoveTargetRequest;
 import io.gossamer.proto.TargetAdminGrpc;
 import io.gossamer.proto.TargetRecord;
 import java.nio.file.Path;
@@ -17,6 +18,38 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("daemons")
 final class EditTargetTest {
+    @Test
+    void aChangeOfAnEarlierVersionIsRefused(@TempDir Path directory) throws Exception {
+        try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of())) {
+            AddTargetRequest.Builder shop = AddTargetRequest.newBuilder()
+                    .setName("shop")
+                    .setUrl("http://127.0.0.1:" + node.ports().http() + "/livez");
+            String first = node.mesh().addTarget(shop.build()).getTarget().getVersion();
+            node.mesh()
+                    .removeTarget(RemoveTargetRequest.newBuilder()
+                            .setName("shop")
+                            .setExpectedVersion(first)
+                            .build());
+            String version = node.mesh().addTarget(shop.build()).getTarget().getVersion();
+            assertThat(version).isNotEqualTo(first);
+            var targets = TargetAdminGrpc.newBlockingStub(node.channel());
+
+            assertThat(targets.editTarget(shop.setExpectedVersion(version)
+                                    .setEverySeconds(30)
+                                    .build())
+                            .getUpdatedList())
+                    .containsExactly("shop");
+            assertThatThrownBy(() -> targets.editTarget(shop.setEverySeconds(20).build()))
+                    .hasMessageContaining("changed meanwhile");
+            assertThatThrownBy(() -> node.mesh()
+                            .removeTarget(RemoveTargetRequest.newBuilder()
+                                    .setName("shop")
+                                    .setExpectedVersion(version)
+                                    .build()))
+                    .hasMessageContaining("changed meanwhile");
+        }
+    }
+
     @Test
     void anEditKeepsCredentialsButNeverSendsThemToAnotherUrl(@TempDir Path directory) throws Exception {
         try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of())) {

@@ -45,8 +45,7 @@ public final class TargetDefinitions {
         require(!name.matches("[0-9a-f]{32}"), "name", "must not look like a node id");
         double every = request.getEverySeconds() == 0 ? 10 : request.getEverySeconds();
         require(every >= 1 && every <= 3_600, "every", "must be from 1s to 1h");
-        double timeout =
-                request.getTimeoutSeconds() == 0 ? defaultTimeoutSeconds(every) : request.getTimeoutSeconds();
+        double timeout = request.getTimeoutSeconds() == 0 ? defaultTimeoutSeconds(every) : request.getTimeoutSeconds();
         require(
                 timeout >= 0.1 && timeout <= Math.min(every, 30),
                 "wait",

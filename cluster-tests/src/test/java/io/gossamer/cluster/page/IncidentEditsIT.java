@@ -1,0 +1,244 @@
+package io.gossamer.cluster.page;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.gossamer.cluster.Await;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What two people write to an incident is kept once, and its silence holds. */
+@NeedsBrowser
+@Tag("extended")
+class IncidentEditsIT extends TwoBrowsers {
+    /** Each test has its own fault: an alert, and another that it inhibits and that is thus in its incident. */
+    private static final String RULES = """
+            groups:
+              - name: %s
+                interval: 1s
+                rules:
+                  - {alert: %1$sCause, expr: vector(%d) > 0, labels: {severity: critical, fault: %1$s, part: cause}}
+                  - {alert: %1$sEffect, expr: vector(%d) > 0, labels: {severity: critical, fault: %1$s, part: effect}}
+            """;
+
+    @BeforeAll
+    void open() throws IOException {
+        start(Map.of(
+                "alerting.inhibit_rules",
+                "[{source_matchers: [part=cause], target_matchers: [part=effect], equal: [fault]}]"));
+        for (Browser browser : List.of(ann, bob)) {
+            browser.open("#/");
+            browser.awaitText("#verdict", "leader n1");
+        }
+        post("apply-config", Map.of("document", """
+                alerting:
+                  receivers: [{name: pager, type: webhook, url: '%s/pager'}]
+                  route: {receiver: pager, group_by: ['...'], group_wait: 0s, group_interval: 0s}
+                groups:
+                  - name: Waiting
+                    interval: 1s
+                    rules: [{alert: StillWaiting, expr: vector(1), for: 1h}]
+                """.formatted(sink.url())));
+        setFault("Open", 1, 1);
+        setFault("Returning", 1, 1);
+    }
+
+    @BeforeEach
+    void endSilences() {
+        list(get("silences"), "silences").forEach(silence -> post("expire-silence", Map.of("id", silence.get("id"))));
+    }
+
+    private void setFault(String name, int cause, int effect) {
+        post("apply-config", Map.of("document", RULES.formatted(name, cause, effect)));
+    }
+
+    private List<JsonObject> firing(String rule) {
+        return list(get("alerts"), "alerts").stream()
+                .filter(alert -> alert.get("rule").getAsString().equals(rule)
+                        && alert.get("state").getAsString().equals("FIRING"))
+                .toList();
+    }
+
+    /** The address of the fault's incident, once it has both alerts. */
+    private String incident(String fault) {
+        Await.until(
+                "the incident",
+                120,
+                () -> !firing(fault + "Cause").isEmpty()
+                        && firing(fault + "Effect").stream()
+                                .anyMatch(alert ->
+                                        !alert.get("causeId").getAsString().isEmpty()));
+        return "#/incident/" + firing(fault + "Cause").getFirst().get("id").getAsString();
+    }
+
+    private static void write(Browser browser, String button, String name, String field, String text) {
+        browser.click(button);
+        browser.fill("dialog [name=by]", name);
+        browser.fill("dialog [name=" + field + "]", text);
+    }
+
+    private List<String> notes() {
+        return firing("OpenCause").stream()
+                .flatMap(alert -> list(alert, "notes").stream())
+                .map(note -> note.get("text").getAsString())
+                .toList();
+    }
+
+    @Test
+    void aSecondAcknowledgementKeepsBothComments() {
+        show(ann, incident("Open"));
+        show(bob, incident("Open"));
+        write(ann, "#acknowledge", "Ann", "comment", "looking");
+        write(bob, "#acknowledge", "Bob", "comment", "it is the deploy");
+        submit(ann);
+        bob.awaitText("#acknowledged", "Ann");
+
+        assertThat(answer(bob)).isEmpty();
+        assertThat(notes()).containsOnlyOnce("it is the deploy");
+        assertThat(bob.text("dialog")).contains("already acknowledged by Ann");
+        ann.awaitText("#incident-timeline", "Bob: it is the deploy");
+        assertThat(ann.text("#incident-timeline")).contains("Ann acknowledged: looking");
+    }
+
+    @Test
+    void aNoteWhoseReplyWasLostIsKeptOnce() {
+        show(bob, incident("Open"));
+        write(bob, "#add-note", "Bob", "text", "rolled back");
+        loseReply(bob, "add-note");
+        assertThat(answer(bob)).contains("not responding");
+        submit(bob);
+        assertThat(notes()).containsOnlyOnce("rolled back");
+    }
+
+    @Test
+    void aNoteDoesNotWaitForSlowReads() {
+        bob.open(incident("Open"));
+        write(bob, "#add-note", "Bob", "text", "the charts are slow");
+        // The event stream never ends, so each read of it holds a connection.
+        bob.waitInPage("""
+                import(new URL("api.js", document.querySelector("script[type=module]").src))
+                  .then(({ get }) => [1, 2, 3, 4, 5, 6].forEach((backlog) => get("events", { backlog }, 600))).then(arguments[0]);
+                """);
+        try {
+            submit(bob);
+        } finally {
+            bob.open("#/");
+        }
+        assertThat(notes()).containsOnlyOnce("the charts are slow");
+    }
+
+    @Test
+    void aResolvedIncidentHasOneSilenceThatHoldsWhenItsFaultReturns() throws IOException {
+        String incident = incident("Returning");
+        setFault("Returning", 0, 0);
+        Await.until(
+                "the end",
+                120,
+                () -> firing("ReturningCause").isEmpty()
+                        && firing("ReturningEffect").isEmpty());
+        show(ann, incident);
+        show(bob, incident);
+        ann.awaitText("#incident", "resolved");
+        write(ann, "#silence", "Ann", "comment", "known fault");
+        write(bob, "#silence", "Bob", "comment", "until the fix");
+        submit(ann);
+
+        setFault("Returning", 0, 1);
+        Await.until("the return", 120, () -> !firing("ReturningEffect").isEmpty());
+        JsonObject returned = firing("ReturningEffect").getFirst();
+        assertThat(returned.get("silenced").getAsBoolean()).as("silenced").isTrue();
+
+        assertThat(answer(bob)).contains("its silences changed", "by Ann");
+        submit(bob);
+        assertThat(list(get("silences"), "silences")).hasSize(1);
+        bob.awaitText("#silences", "by Bob: until the fix");
+        assertThat(bob.text("#incident .silenced")).isEqualTo("silenced");
+        assertOnPhone("silenced-incident", "#silences button");
+        String id = returned.get("id").getAsString();
+        assertThat(sink.alerts("/pager", "firing").toString()).doesNotContain(id);
+
+        ann.awaitText("#silences", "by Bob");
+        ann.screenshot(Path.of("target/page/silenced-incident.png"));
+        ann.click("#silences button");
+        submit(ann);
+        Await.until(
+                "the page",
+                120,
+                () -> sink.alerts("/pager", "firing").toString().contains(id));
+    }
+
+    @Test
+    @Tag("soak")
+    void oneAlertOfAnIncidentIsSilencedAlone() {
+        show(ann, incident("Open"));
+        write(ann, "details li:nth-child(2) > button", "Ann", "comment", "noise");
+        submit(ann);
+        assertThat(list(get("silences"), "silences"))
+                .singleElement()
+                .asString()
+                .contains("OpenEffect")
+                .doesNotContain("OpenCause");
+    }
+
+    @Test
+    void aDoubleTapEndsOneSilence() {
+        for (int hours = 1; hours <= 3; hours++) {
+            post("add-silence", Map.of("matchers", Map.of("node", "db" + hours), "forSeconds", hours * 3600));
+        }
+        show(bob, "#/alerts");
+        bob.awaitText("#silences", "db3");
+        doubleTap(bob, "#silences button");
+        assertThat(bob.text("dialog")).contains("node=db1");
+        submit(bob);
+        assertThat(list(get("silences"), "silences")).hasSize(2).asString().doesNotContain("db1");
+    }
+
+    @Test
+    @Tag("soak")
+    void theIncidentOfARemovedTargetKeepsItsChart() {
+        sink.answer(request -> request.uri().getPath().equals("/down") ? 503 : 200);
+        post("add-target", Map.of("name", "shop", "url", sink.url() + "/down", "everySeconds", 1));
+        Await.until("its alert", 120, () -> !firing("target_down").isEmpty());
+        String id = firing("target_down").getFirst().get("id").getAsString();
+        Await.until(
+                "its history",
+                120,
+                () -> !list(get("aggregate?since=10m&targets=true&by=node"), "groups")
+                        .isEmpty());
+        post("remove-target", Map.of("name", "shop"));
+        show(ann, "#/incident/" + id);
+        ann.await(".uplot canvas");
+        assertThat(ann.text("main")).contains("Failed probes").doesNotContain("no target is named");
+    }
+
+    @Test
+    void aPendingAlertOpensFromHome() {
+        show(ann, "#/");
+        ann.awaitText("#advice", "StillWaiting");
+        ann.click("#advice a[href^='#/incident/']");
+        Await.until(
+                "its page", 60, () -> ann.has("#incident") || ann.text("main").contains("Failed to draw"));
+        assertThat(ann.text("#incident")).contains("pending", "StillWaiting");
+    }
+
+    @Test
+    void aPhoneShowsWhenAnIncidentBeganAndWhoSilencedWhat() throws IOException {
+        incident("Open");
+        post(
+                "add-silence",
+                Map.of("matchers", Map.of("node", "db1"), "forSeconds", 3600, "by", "Ann", "comment", "new disks"));
+        show(bob, "#/incidents");
+        bob.awaitText("tbody", "OpenCause");
+        assertThat(bob.text("tbody")).containsPattern("Since \\d+:\\d+");
+        assertOnPhone("incidents", "tbody time");
+        show(bob, "#/alerts");
+        bob.awaitText("#silences", "by Ann: new disks");
+        assertOnPhone("silences", "#silences button");
+    }
+}
