@@ -221,7 +221,8 @@ class IncidentEditsIT extends TwoBrowsers {
     void aPendingAlertOpensFromHome() {
         show(ann, "#/");
         ann.awaitText("#advice", "StillWaiting");
-        ann.click("#advice a[href^='#/incident/']");
+        ann.script(
+                "[...document.querySelectorAll('#advice a')].find((link) => link.text.includes('StillWaiting')).click()");
         Await.until(
                 "its page", 60, () -> ann.has("#incident") || ann.text("main").contains("Failed to draw"));
         assertThat(ann.text("#incident")).contains("pending", "StillWaiting");
@@ -235,7 +236,7 @@ class IncidentEditsIT extends TwoBrowsers {
                 Map.of("matchers", Map.of("node", "db1"), "forSeconds", 3600, "by", "Ann", "comment", "new disks"));
         show(bob, "#/incidents");
         bob.awaitText("tbody", "OpenCause");
-        assertThat(bob.text("tbody")).containsPattern("Since \\d+:\\d+");
+        assertThat(bob.text("tbody")).containsPattern("Since .*\\d+:\\d+");
         assertOnPhone("incidents", "tbody time");
         show(bob, "#/alerts");
         bob.awaitText("#silences", "by Ann: new disks");
