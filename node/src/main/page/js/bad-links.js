@@ -5,7 +5,7 @@ import { patterns } from "./patterns.js";
 import { linkTo, nodeTo } from "./route.js";
 import { Badge, State, Table, number } from "./parts.js";
 import { Term } from "./terms.js";
-import { count, duration, percent, span } from "./words.js";
+import { count, duration, percent, roundTrip, span } from "./words.js";
 
 const SHOWN_MAX = 12;
 
@@ -38,7 +38,7 @@ export function BadLinks({ matrix: m }) {
 function Rows({ m, bad, label }) {
   return html`<div>
     ${bad.length > 0 && html`<${Table} label=${label} rows=${bad.slice(0, SHOWN_MAX).map((at) => row(m, at))}
-      columns=${["Link", "State", number("Loss"), number(html`<${Term} name="RTT" /> p50`), number("Age")]} />`}
+      columns=${["Round trips", "State", number("Loss"), number(html`<${Term} name="RTT" /> p50`), number("Age")]} />`}
     ${bad.length > SHOWN_MAX && html`<p class="small soft">and ${bad.length - SHOWN_MAX} more, in the matrix</p>`}
   </div>`;
 }
@@ -46,7 +46,7 @@ function Rows({ m, bad, label }) {
 function row(m, at) {
   const from = m.nodes[m.from[at]].name, to = m.nodes[m.to[at]].name;
   return { key: at, cells: [
-    html`<a href=${linkTo(from, to)}>${from} → ${to}</a> ${m.tier[at] === 1 && html`<${Badge}>estimate<//>`}`,
+    html`<a href=${linkTo(from, to)}>${roundTrip(from, to)}</a> ${m.tier[at] === 1 && html`<${Badge}>estimate<//>`}`,
     html`<${State} name=${m.state[at] === 4 ? "LINK_DOWN" : "LINK_DEGRADED"} />`,
     percent(lossAt(m, at)), duration(m.p50[at]), span(m.age[at])] };
 }

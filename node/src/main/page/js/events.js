@@ -28,11 +28,12 @@ function hrefOf(event) {
 export function EventLine({ event, times = 1, brief = false }) {
   const { shape, level } = shapeOf(event.kind);
   const href = hrefOf(event);
+  const subject = event.kind.startsWith("link.") ? event.subject.replace(" → ", " ⇄ ") : event.subject;
   const what = event.kind.replace(/^.*?\./, "").replaceAll("_", " "), text = readable(event.text, event.at);
   return html`<div class="event">
     <time datetime=${event.at}>${clock(event.at)}</time>
     <span class=${level} aria-hidden="true">${shape}</span>
-    <span class=${brief ? "clamp" : undefined}>${href ? html`<a href=${href}>${event.subject}</a>` : event.subject}${" "}
+    <span class=${brief ? "clamp" : undefined}>${href ? html`<a href=${href}>${subject}</a>` : subject}${" "}
       <span class="soft">${text.startsWith(what) ? "" : what + " · "}${text}${times > 1 ? " · " + times + " times" : ""}</span></span>
   </div>`;
 }

@@ -4,7 +4,7 @@ import { html, signal, useEffect } from "./ui.js";
 import { useGet } from "./api.js";
 import { RecentEvents } from "./events.js";
 import { involvementOf } from "./incidents/involvement.js";
-import { IncidentRow, alertTitle, judge, lasted, titleOf } from "./incidents/summary.js";
+import { IncidentRow, alertTitle, lasted, titleOf } from "./incidents/summary.js";
 import { lossOf } from "./link-charts.js";
 import { overview } from "./live.js";
 import { MaintenanceNotice } from "./maintenance.js";
@@ -14,7 +14,8 @@ import { Term } from "./terms.js";
 import { rangeOf } from "./time-range.js";
 import { ServiceCharts } from "./tracing/service-charts.js";
 import { FAILING_RATIO, Service, accuracyMark } from "./tracing/shared.js";
-import { clock, count, duration, percent } from "./words.js";
+import { verdictOf } from "./verdict.js";
+import { clock, count, duration, percent, roundTrip } from "./words.js";
 
 const ROWS_MAX = 5;
 const UNMEASURED_ROWS_MAX = 2;
@@ -55,12 +56,12 @@ export default function Home({ query }) {
 
 /** @param {{reply: any, coverage: {data: any, failure: any}}} props */
 function Verdict({ reply, coverage }) {
-  const { level, title } = judge(reply, coverage.failure ? null : coverage.data);
+  const { level, title } = verdictOf(reply, coverage.failure ? null : coverage.data);
   const { members, raft, alertsPending, alertsRecovering } = reply.status;
   const alertsFiring = reply.status.alertsFiring - alertsRecovering;
   return html`<section class="verdict" id="verdict" data-level=${level}>
     <h1 aria-live="polite"><span class=${level} aria-hidden="true">${SHAPES[level]}</span> ${title}</h1>
-    <p class="soft">${alertsFiring ? count(alertsFiring, "alert") : "No alert"} firing${alertsRecovering > 0 && `, ${alertsRecovering} recovering`}${alertsPending > 0 && `, ${alertsPending} pending`} · hosts: ${members.alive}/${members.total} alive ·${" "}
+    <p class="soft">${alertsFiring ? count(alertsFiring, "alert") + " firing" : reply.catchingUp ? "Alerts unknown" : "No alert firing"}${alertsRecovering > 0 && `, ${alertsRecovering} recovering`}${alertsPending > 0 && `, ${alertsPending} pending`} · hosts: ${members.alive}/${members.total} alive ·${" "}
       ${raft.leader ? html`<${Term} name="leader" /> ${raft.leader.name}` : html`no <${Term} name="leader" />`}
       ${raft.voters > 0 && html` · ${raft.votersAlive}/${raft.voters} <${Term} name="voter">voters<//>`}</p>
     <p class="soft" id="coverage"><${Measured} ...${coverage} /></p>
@@ -170,7 +171,7 @@ function Hosts({ reply: { status: { members }, hosts } }) {
 /** @param {{reply: any}} props */
 function Network({ reply: { status: { links: counts }, links, countingLinks } }) {
   if (countingLinks) return html`<${Health} title="Network" view="network"><p class="soft small">Counting the links…</p><//>`;
-  const rows = links.map((/** @type {any} */ { from, to, state, measures }) => [html`<a href=${linkTo(from.name, to.name)}>${from.name} → ${to.name}</a>`,
+  const rows = links.map((/** @type {any} */ { from, to, state, measures }) => [html`<a href=${linkTo(from.name, to.name)}>${roundTrip(from.name, to.name)}</a>`,
     state === "LINK_DEGRADED" && lossOf({ measures }) > 0 ? html`<${Reading} level="warn">${percent(lossOf({ measures }))} loss<//>` : html`<${State} name=${state} />`]);
   return html`<${Health} title="Network" view="network" unit="links up" rows=${rows} counts=${{ ok: counts.up, unknown: counts.unknown, warn: counts.degraded, bad: counts.down }}
     note=${counts.unknown > 0 ? count(counts.unknown, "link") + " not measured" : counts.total > 0 && counts.up === counts.total && "No link is down or degraded."}>

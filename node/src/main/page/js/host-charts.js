@@ -5,7 +5,7 @@ import { Refusal } from "./parts.js";
 import { Term } from "./terms.js";
 import { TimeChart } from "./time-chart.js";
 import { sinceUntil, useRanged } from "./time-range.js";
-import { clock, duration, percent } from "./words.js";
+import { bytes, clock, duration, percent } from "./words.js";
 
 const SEVERE = 0.5;
 const COUNTERS = { oomKills: "OOM kills", listenOverflows: "listen queue overflows", conntrackDrops: "conntrack drops" };
@@ -30,6 +30,9 @@ export function HostCharts({ node, range, marks, brief }) {
     const mount = sample.mounts?.find((/** @type {any} */ one) => one.path === path);
     return mount && Math.max(mount.spaceUsed, mount.inodesUsed ?? 0);
   };
+  const last = rows.at(-1), when = range.live ? "now" : "at the end";
+  const sizeOf = (/** @type {any} */ mount) => `${mount.path} ${bytes(mount.usedBytes)} of ${bytes(Number(mount.usedBytes) + Number(mount.availableBytes))}`;
+  const memory = last?.memoryUsed === undefined ? "" : `: ${percent(last.memoryUsed)}${last.memoryBytes ? " of " + bytes(last.memoryBytes) : ""} ${when}`;
   return html`${!brief && data.findings.map((/** @type {any} */ finding) => html`<p class=${finding.severity >= SEVERE ? "refused" : "partial"}>
       ${finding.summary} From ${clock(finding.onset)} to ${clock(finding.end)}.</p>`)}
     ${data.replacedAt && html`<p class="soft">The samples before ${clock(data.replacedAt)} are those of an earlier host of this name.</p>`}
@@ -38,8 +41,9 @@ export function HostCharts({ node, range, marks, brief }) {
         lines=${[line("CPU", "series0", "cpuPressure", true), line("memory", "series2", "memoryPressure"), line("I/O", "series3", "ioPressure")]} />
       <${TimeChart} ...${common} title=${html`CPU use, <${Term} name="steal" /> and <${Term} name="throttling" />`}
         lines=${[line("busy", "series0", "cpuBusy", true), line("steal", "series3", "cpuSteal"), line("throttled", "bad", (sample) => greatest(sample.cgroups, "throttled"))]} />
-      <${TimeChart} ...${common} title="Memory in use" lines=${[line("used", "series2", "memoryUsed", true)]} />
-      ${mounts.length > 0 && html`<${TimeChart} ...${common} title="File systems: space or inodes in use" lines=${mounts.map((path, at) => line(path, "series" + at, fullness(path)))} />`}
+      <${TimeChart} ...${common} title=${"Memory in use" + memory} lines=${[line("used", "series2", "memoryUsed", true)]} />
+      ${mounts.length > 0 && html`<${TimeChart} ...${common} title=${`Space or inodes in use: ${last.mounts.slice(0, mounts.length).map(sizeOf).join(", ")} ${when}`}
+        lines=${mounts.map((path, at) => line(path, "series" + at, fullness(path)))} />`}
       <${TimeChart} ...${common} title="Disk latency" format=${duration} lines=${[line("slowest disk", "series3", (sample) => (sample.disks.length ? greatest(sample.disks, "latencySeconds") : undefined), true)]} />
       ${!brief && html`<${TimeChart} ...${common} title="TCP retransmissions" lines=${[line("of segments sent", "series1", (sample) => sample.tcpRetransmits / sample.tcpSegments, true)]} />`}
       ${counters.length > 0 && html`<${TimeChart} ...${common} title="Kills and drops" format=${String}

@@ -2,11 +2,13 @@
 import { html, useSignals } from "./ui.js";
 import { RelatedAlerts } from "./alerts.js";
 import { useGet } from "./api.js";
+import { concernsLink } from "./concerns.js";
 import { RecentEvents } from "./events.js";
 import { alertTitle, levelOf, summaryOf } from "./incidents/summary.js";
 import { onKeys } from "./keys.js";
 import { currentMeasures, lossOf, useHistory } from "./link-charts.js";
 import { alerts, memberIndex } from "./live.js";
+import { OneWayChart, OneWayTable, slowerWay } from "./one-way.js";
 import { Outlook } from "./outlook.js";
 import { Card, Empty, Refusal, SHAPES, State, Table, Unreached, rowHeader } from "./parts.js";
 import { PathCard } from "./path.js";
@@ -15,7 +17,7 @@ import { StateStrip } from "./strip.js";
 import { Term } from "./terms.js";
 import { TimeChart } from "./time-chart.js";
 import { rangeOf } from "./time-range.js";
-import { clock, duration, percent, span, stateOf, tier } from "./words.js";
+import { clock, duration, percent, roundTrip, span, stateOf, tier } from "./words.js";
 
 /** A name that nobody has is said here; the node is not asked for it again and again. */
 export function LinkView({ args, query }) {
@@ -38,9 +40,9 @@ function OneLink({ from, to, ends, query }) {
   const answers = [{ from, to, ...useDirection(ends, range) }, { from: to, to: from, ...useDirection([ends[1], ends[0]], range) }];
   const { data: outlook } = useGet(range.live ? "outlook" : null, { from: ends[0], to: ends[1] }, { refreshSeconds: 10 });
   onKeys({ x: () => go("link", [to, from]) });
-  const isOwn = (alert) => alert.subject.split(/ [→↔] /).every((name) => name === from || name === to);
+  const isOwn = concernsLink([from, to].map((name) => memberIndex.value.get(name)), alerts.value);
   const windows = answers[0].history.data?.points;
-  return html`<div class="bar apart"><h1><a href=${nodeTo(from)}>${from}</a> → <a href=${nodeTo(to)}>${to}</a></h1><a class="button" href=${linkTo(to, from)}>Other direction</a></div>
+  return html`<div class="bar apart"><h1><a href=${nodeTo(from)}>${from}</a> ⇄ <a href=${nodeTo(to)}>${to}</a></h1><a class="button" href=${linkTo(to, from)}>From ${to}</a></div>
     <${Refusal} failure=${answers[0].failure ?? answers[1].failure} />
     ${answers.every((one) => one.loaded) && html`<${Finding} answers=${answers} alert=${alerts.value.find((one) => one.state === "FIRING" && isOwn(one))} />`}
     <div class="glance">
@@ -49,6 +51,7 @@ function OneLink({ from, to, ends, query }) {
         ${windows && !outlook?.unanswered && html`<${Outlook} from=${from} to=${to} windows=${windows} reply=${outlook} />`}
       </div>
       <div class="stack">
+        <${OneWayTable} answers=${answers} />
         <${Card}><${Directions} answers=${answers} /><//>
         <${PathCard} from=${from} to=${to} />
         <${RelatedAlerts} only=${isOwn} />
@@ -65,7 +68,8 @@ function Finding({ answers, alert }) {
   const level = alert && well ? levelOf(alert.severity) : stateOf(now?.state).level;
   const since = now?.stateAgeSeconds === undefined ? "" : " for " + span(now.stateAgeSeconds);
   const title = alert ? alertTitle(alert) : !now ? "This link is not probed"
-    : well ? (answers.every((one) => one.now) ? "Both directions are up" : `${from} → ${to} is up`) : `${from} → ${to} has been ${stateOf(now.state).word}${since}`;
+    : well ? (answers.every((one) => one.now) ? "Both directions are up" : `${roundTrip(from, to)} is up`)
+    : `${(!lossOf(now) && slowerWay(answers)) || roundTrip(from, to)} has been ${stateOf(now.state).word}${since}`;
   const figures = currentMeasures(now) && [lossOf(now) !== undefined && percent(lossOf(now)) + " loss", now.measures.rttP50Seconds !== undefined && "median round trip " + duration(now.measures.rttP50Seconds)];
   return html`<section class=${"card stack banner is-" + level} id="finding">
     <div class="bar apart"><h2><span class=${level} aria-hidden="true">${SHAPES[level]}</span> ${title}${alert && html` <span class="soft">detected at ${clock(alert.pendingAt)}</span>`}</h2>${alert && html`<a href=${alertTo(alert.id)}>Open incident</a>`}</div>
@@ -87,8 +91,8 @@ function Directions({ answers }) {
     [html`<${Term} name="IPDV" /> p50`, (l, m) => m && m.ipdvP50Seconds !== undefined && duration(m.ipdvP50Seconds)],
     ["Source", (l) => tier(l.tier) + (l.ageSeconds === undefined ? "" : ", " + span(l.ageSeconds) + " old")],
   ];
-  const directions = answers.map((one, n) => ({ label: html`<span class=${n ? "back" : "there"}>━</span> ${one.from} → ${one.to}` }));
-  return html`<${Table} label="both directions now" columns=${[rowHeader("Now"), ...directions]} rows=${rows.flatMap(([name, of]) => {
+  const directions = answers.map((one, n) => ({ label: html`<span class=${n ? "back" : "there"}>━</span> ${roundTrip(one.from, one.to)}` }));
+  return html`<${Table} label="round trips now" columns=${[rowHeader("Round trips now"), ...directions]} rows=${rows.flatMap(([name, of]) => {
     const cells = answers.map((one) => one.now && of(one.now, currentMeasures(one.now)));
     return cells.some(Boolean) ? [{ cells: [name, ...cells.map((cell, n) => cell || (answers[n].now ? "–" : html`<span class="soft">not probed</span>`))] }] : [];
   })} />`;
@@ -96,7 +100,7 @@ function Directions({ answers }) {
 
 function Histories({ answers, range }) {
   const [there, back] = answers.map((one) => one.history.data);
-  const names = answers.map(({ from, to }) => from + " → " + to);
+  const names = answers.map(({ from, to }) => roundTrip(from, to));
   const common = { range, step: there.stepSeconds || back.stepSeconds, rows: there.points, earlier: answers[0].history.earlier?.points, height: 140 };
   const both = (value) => [{ label: names[0], colour: "there", fill: true, value }, { label: names[1], colour: "back", rows: back.points, value }];
   return html`<${Card} title="History"><${Unreached} nodes=${[...there.unreached, ...back.unreached]} />
@@ -105,6 +109,7 @@ function Histories({ answers, range }) {
       <${TimeChart} ...${common} title="Round-trip loss" format=${percent} lines=${both(lossOf)} />
       <${TimeChart} ...${common} title=${html`Median <${Term} name="RTT" />`} format=${duration} lines=${[...both((point) => point.measures?.rttP50Seconds),
         { label: "maximum", colour: "series9", rows: there.points, value: (point) => point.measures?.rttMaxSeconds }]} />
+      <${OneWayChart} ...${common} from=${answers[0].from} to=${answers[0].to} />
       <${TimeChart} ...${common} title=${html`Median <${Term} name="IPDV" />`} format=${duration} lines=${both((point) => point.measures?.ipdvP50Seconds)} />
     </div><//>`;
 }

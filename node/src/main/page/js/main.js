@@ -8,11 +8,11 @@ import { Lazy } from "./lazy.js";
 import { Login, loadSession, session, signOut, userName } from "./login.js";
 import { Empty, Facts, Menu, SHAPES } from "./parts.js";
 import { href, route } from "./route.js";
-import { TimePicker } from "./time-picker.js";
+import { ComparisonNotice, TimePicker } from "./time-picker.js";
 import { defaultRanges } from "./time-range.js";
+import { verdictOf } from "./verdict.js";
 import { PANELS, SECTIONS, VIEWS, viewNamed } from "./views.js";
 import { clock, count, span } from "./words.js";
-import { judge } from "./incidents/summary.js";
 // Someone who was just paged opens one of these two, so they load with the shell.
 import { serverCoverage } from "./home.js";
 import "./incidents/page.js";
@@ -23,7 +23,7 @@ function Page() {
   useSignals(route, session, live.overview, live.failure, live.staleSince, live.staleParts, live.loaded, serverCoverage);
   const { view, args, query } = route.value;
   const entry = viewNamed(view);
-  const verdict = live.overview.value && judge(live.overview.value, serverCoverage.value);
+  const verdict = live.overview.value && verdictOf(live.overview.value, serverCoverage.value);
   useEffect(() => live.need(entry?.needs ?? []), [entry]);
   useEffect(() => {
     const sign = live.staleSince.value ? "◌ Stale" : verdict && SHAPES[verdict.level] + " " + verdict.title;
@@ -38,12 +38,14 @@ function Page() {
       <a class="skip" href="#main" onClick=${skip}>Skip to content</a>
       <a class="brand" href=${href("home")} aria-label="Gossamer"><${Icon} name="logo" /><span>Gossamer</span></a>
       <${Navigation} section=${entry?.section} level=${verdict?.level} />
-      <div class="tools"><${TimePicker} query=${query} /><${Connection} /></div>
+      <div class="tools">${!entry?.timeless && html`<${TimePicker} query=${query} />`}<${Connection} /></div>
     </header>
     <${Stale} />
     <main id="main" tabindex="-1">
       ${entry?.tab && html`<${Tabs} current=${entry} />`}
       ${live.staleParts.value.map((/** @type {string} */ text) => html`<p class="partial" role="status">◐ ${text}</p>`)}
+      ${live.overview.value?.catchingUp && html`<p class="partial" id="catching-up" role="status">◐ This host has not yet caught up with the mesh, so incidents and alerts may be missing.</p>`}
+      <${ComparisonNotice} />
       <${Content} key=${[view, ...args].join("/")} entry=${entry} />
     </main>
     <${Keys} shortcuts=${SHORTCUTS} />

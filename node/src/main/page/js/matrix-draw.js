@@ -165,7 +165,7 @@ function drawSquare(pen, ink, sum, place, metric, steps) {
     pen.fillStyle = ink["step" + step];
     pen.fillRect(x, y, w, h);
   }
-  const bold = sum.state === "LINK_DEGRADED" || down;
+  const bold = (sum.state === "LINK_DEGRADED" && !METRICS[metric].oneWay) || down;
   const words = w >= WORDS_FROM && !unknown ? textOf(metric, sum.value) : "";
   const shape = unknown ? "?" : bold && (!words || down || w >= (metric === "health" ? 84 : 66)) ? stateOf(sum.state).shape + (words && !down ? " " : "") : "";
   pen.fillStyle = unknown || (sum.value === null && !down) ? ink.soft : ink["text" + step];

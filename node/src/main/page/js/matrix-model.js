@@ -10,7 +10,7 @@ export const STALE_SECONDS = 30;
 /** More nodes than this are shown by zone, until a zone is opened. */
 const NODES_SHOWN_MAX = 64;
 
-const VALUES = ["from", "to", "state", "tier", "age", "stateAge", "sent", "received", "loss", "lostForward", "lostReverse", "p50", "p99", "max", "ipdv", "impaired"];
+const VALUES = ["from", "to", "state", "tier", "age", "stateAge", "sent", "received", "loss", "lostForward", "lostReverse", "p50", "p99", "max", "ipdv", "oneWay", "slower", "impaired"];
 
 class Matrix {
   constructor(columns, nodes) {
@@ -45,7 +45,7 @@ class Matrix {
 export function readColumns(json) {
   const nodes = json.nodes.map(([id, name, zone, state]) => ({ id, name, zone, state }));
   const columns = {};
-  for (const name of VALUES) columns[name] = Array.isArray(json[name]) ? json[name] : new Array(json.links).fill(json[name]);
+  for (const name of VALUES) columns[name] = Array.isArray(json[name]) ? json[name] : new Array(json.links).fill(json[name] ?? null);
   const gone = nodes.map((node) => node.state === "UNREACHABLE" || node.state === "DEAD");
   // summaries of foreign links come up to twelve seconds late: gone is not healthy
   columns.to.forEach((to, at) => gone[to] && columns.state[at] === UP && (columns.state[at] = UNKNOWN));
@@ -88,10 +88,10 @@ export const METRICS = {
   p99: { label: "RTT p99", unit: "time", join: median, of: (m, at) => m.p99[at] ?? m.max[at] },
   ipdv: { label: "IPDV", unit: "time", join: median, of: (m, at) => m.ipdv[at] },
   direction: {
-    label: "Direction", unit: "%", join: mean, steps: [0.001, 0.01, 0.05, 0.2],
-    of: (m, at) =>
-      m.lostForward[at] === null || !m.sent[at] ? null : (m.lostForward[at] - m.lostReverse[at]) / m.sent[at],
+    label: "One-way loss", unit: "%", join: mean, steps: [0.001, 0.01, 0.05, 0.2], oneWay: true,
+    of: (m, at) => (m.lostForward[at] === null || !m.sent[at] ? null : m.lostForward[at] / m.sent[at]),
   },
+  delay: { label: "One-way delay", unit: "time", join: median, oneWay: true, of: (m, at) => m.oneWay[at] },
   age: { label: "Age", unit: "span", join: (values) => Math.max(...values), of: (m, at) => m.age[at], steps: [5, 15, 30, 120] },
 };
 
@@ -101,7 +101,8 @@ export const METRIC_NOTES = {
   p50: "median round-trip time (RTT) of the last window",
   p99: "99th percentile of the round trip; the maximum if there are fewer than 100 probes",
   ipdv: "IPDV, or jitter: the median difference between the delays of consecutive probes (RFC 3393)",
-  direction: "forward loss minus return loss",
+  direction: "probes lost on the way there in the last window",
+  delay: "median delay on the way there; only a change shows which of the two ways is slower",
   age: "age of the value on this node",
 };
 

@@ -5,7 +5,7 @@ import { alerts } from "./live.js";
 import { draw, itemAt, layoutOf, textOf } from "./matrix-draw.js";
 import { go, setQuery } from "./route.js";
 import { State } from "./parts.js";
-import { count, duration, percent, span, stateOf, tier } from "./words.js";
+import { count, duration, percent, roundTrip, span, stateOf, tier } from "./words.js";
 
 /** For whoever measures the page: when it drew the matrix. */
 const DRAWN = "matrix-drawn";
@@ -20,7 +20,7 @@ export function MatrixCard({ matrix: measured, query }) {
   const rolled = useMemo(() => itemsOf(matrix, open, query.filter), [matrix, open, query.filter]);
   return html`<section class="card matrix" aria-labelledby="matrix-title">
     <div class="bar apart">
-      <h2 id="matrix-title">All links <span class="soft">rows: source, columns: destination</span></h2>
+      <h2 id="matrix-title">All links <span class="soft">${METRICS[metric].oneWay ? "one way, from the row to the column" : "round trips, from the row to the column and back"}</span></h2>
       <div class="metrics" role="group" aria-label="matrix metric">
         ${Object.entries(METRICS).map(
           ([name, one]) => html`<button
@@ -144,10 +144,10 @@ function Tip({ items, place, matrix, metric }) {
   }
   if (!from || !to) return null;
   const sum = square(matrix, from, to, metric);
-  if (!sum) return html`<div class="tip" style=${style}><b>${from.label} → ${to.label}</b><div class="soft">not probed: no node is assigned to this link</div></div>`;
+  if (!sum) return html`<div class="tip" style=${style}><b>${roundTrip(from.label, to.label)}</b><div class="soft">not probed: no node is assigned to this link</div></div>`;
   const several = sum.links > 1;
   return html`<div class="tip" style=${style}>
-    <b>${from.label} → ${to.label}</b> <${State} name=${sum.state} />
+    <b>${roundTrip(from.label, to.label)}</b> <${State} name=${sum.state} />
     <dl>${several ? joined(sum, metric) : single(matrix, sum.at)}</dl>
   </div>`;
 }
@@ -170,6 +170,8 @@ function single(m, at) {
     line("lost forward / reverse", m.lostForward[at] === null || !m.sent[at] ? null : m.lostForward[at] + " / " + (m.lostReverse[at] ?? "unknown")),
     line("RTT p50", shown(m.p50[at], duration)),
     line(m.p99[at] === null ? "RTT max" : "RTT p99", shown(m.p99[at] ?? m.max[at], duration)),
+    line(`${m.nodes[m.from[at]].name} → ${m.nodes[m.to[at]].name}`, shown(m.oneWay[at], duration)),
+    line("slower than usual", { forward: "the way there", reverse: "the way back", both: "both ways" }[m.slower[at]]),
     line("IPDV", shown(m.ipdv[at], duration)),
     line("source", tier(m.tier[at]) + (m.age[at] === null ? "" : ", " + span(m.age[at]) + " old")),
     m.impaired[at] ? line("note", "the measuring node was overloaded") : null,
@@ -182,7 +184,7 @@ function Legend({ matrix, metric }) {
   const has = (test) => matrix.from.some((_, at) => test(at));
   return html`<div class="legend">
     ${(METRICS[metric].names ?? [...names, textOf(metric, steps.at(-1)) + " and more"]).map((name, n) => html`<span key=${n}><i class=${"swatch s" + n}></i>${name}</span>`)}
-    ${metric !== "health" && has((at) => matrix.state[at] === 3) && html`<span>◐ degraded</span>`}
+    ${metric !== "health" && !METRICS[metric].oneWay && has((at) => matrix.state[at] === 3) && html`<span>◐ degraded</span>`}
     ${metric !== "health" && has((at) => matrix.state[at] === 4) && html`<span>✕ down</span>`}
     ${has((at) => matrix.state[at] === 1) && html`<span><i class="swatch hatched"></i>unknown</span>`}
     ${has((at) => matrix.age[at] > STALE_SECONDS) && html`<span><i class="swatch faded"></i>older than ${STALE_SECONDS} s</span>`}

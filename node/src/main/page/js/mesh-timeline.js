@@ -4,7 +4,7 @@ import { html } from "./ui.js";
 import { useGet } from "./api.js";
 import { EventLine } from "./events.js";
 import { Severity, summaryOf } from "./incidents/summary.js";
-import { Heading, Refusal, Table, Unreached, unbroken, wrapping } from "./parts.js";
+import { Heading, Refusal, Table, Unreached, optional, unbroken, wrapping } from "./parts.js";
 import { Choice } from "./reports.js";
 import { alertTo, setQuery } from "./route.js";
 import { rangeOf, sinceUntil } from "./time-range.js";
@@ -23,10 +23,10 @@ function lasted({ firingAt, resolvedAt, resolveReason }) {
 function Incidents({ incidents }) {
   if (!incidents.length) return html`<p class="soft">No alerts in this period.</p>`;
   return html`<${Table} id="incidents" label="Alerts in this period"
-    columns=${[unbroken("Start"), unbroken("Duration"), "Severity", unbroken("Subject"), wrapping("Summary", "optional")]}
+    columns=${[unbroken("Start"), unbroken("Duration"), optional("Severity"), wrapping("Alert")]}
     rows=${incidents.map((each) => ({ key: each.id, class: each.inhibited ? "soft" : "", cells: [
-      clock(each.firingAt), lasted(each), html`<${Severity} severity=${each.severity} />`, html`<a href=${alertTo(each.id)}>${each.subject}</a>`,
-      html`${summaryOf(each)}${each.inhibited ? " (inhibited)" : ""}`] }))} />`;
+      clock(each.firingAt), lasted(each), html`<${Severity} severity=${each.severity} />`,
+      html`<a href=${alertTo(each.id)}>${each.subject}</a><div class="small">${summaryOf(each)}${each.inhibited ? " (inhibited)" : ""}</div>`] }))} />`;
 }
 
 /** @param {{query: Record<string, string>}} props */
@@ -50,9 +50,9 @@ export default function MeshTimeline({ query }) {
         <h2>Events on all hosts</h2>
         <${Choice} label="Kind" name="kind" value=${query.kind || ""} options=${KINDS} />
         ${query.until && html`<button onClick=${() => setQuery({ until: "" })}>Newest</button>`}
-        ${events.data?.nextUntil && html`<button onClick=${() => setQuery({ until: events.data.nextUntil })}>Older</button>`}
+        ${events.data?.nextUntil && html`<button id="older" onClick=${() => setQuery({ until: events.data.nextUntil }, { undoable: true })}>Older</button>`}
       </div>
-      ${!entries.length && html`<p class="soft" role="status">${events.loading ? "Reading history…" : "No events in this period."}</p>`}
+      ${!entries.length && !events.failure && html`<p class="soft" role="status">${events.loading ? "Reading history…" : "No events in this period."}</p>`}
       <div>${entries.map(({ event, reporters }) => html`<${EventLine}
         event=${{ labels: {}, ...event, text: `${event.text} · seen by ${reporters.length > 1 ? reporters.length + " nodes" : reporters[0]}` }} />`)}</div>
     </section>

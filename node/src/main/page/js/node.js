@@ -4,6 +4,7 @@ import { html, useSignals, useState } from "./ui.js";
 import { RelatedAlerts } from "./alerts.js";
 import { post, useGet } from "./api.js";
 import { Changes, marksOf, useChanges } from "./changes.js";
+import { concernsHost } from "./concerns.js";
 import { RecentEvents } from "./events.js";
 import { DURATIONS, DialogButton, FormDialog, Select } from "./forms.js";
 import { HostCharts } from "./host-charts.js";
@@ -16,7 +17,7 @@ import { Programs } from "./programs.js";
 import { go, href, linkTo, nodeTo } from "./route.js";
 import { Term } from "./terms.js";
 import { rangeOf, refreshOf, startEnd } from "./time-range.js";
-import { ErrorRate, Service, accuracyMark, rate } from "./tracing/shared.js";
+import { ErrorRate, Service, Widened, accuracyMark, rate } from "./tracing/shared.js";
 import { bytes, clock, count, duration, percent, span, stateOf } from "./words.js";
 
 const ROWS_MAX = 500;
@@ -33,9 +34,12 @@ const Role = ({ host }) => html`<${Term} name=${host.leader ? "leader" : host.vo
 export function NodesView({ query }) {
   useSignals(members);
   const [cursor, setCursor] = useState(-1);
-  const { data: shortages } = useGet("host-findings", { since: "5m" }, { refreshSeconds: 30 });
+  const { data: shortages, failure } = useGet("host-findings", { since: "5m" }, { refreshSeconds: 30 });
   /** @type {Map<string, any>} */
   const findings = new Map([...(shortages?.findings ?? [])].reverse().map((one) => [one.node, one]));
+  const unreached = new Set(shortages?.unreached.map((/** @type {any} */ one) => one.node.name));
+  const shortage = (/** @type {string} */ name) => (findings.has(name) ? html`<span class="tag warn" title=${findings.get(name).summary}>${findings.get(name).kind.replace("_", " ")}</span>`
+    : html`<span class="soft">${failure || !shortages || unreached.has(name) ? "unknown" : "none"}</span>`);
   const words = (query.filter ?? "").toLowerCase();
   /** @type {any[]} */
   const all = members.value;
@@ -49,7 +53,7 @@ export function NodesView({ query }) {
   const rows = list.slice(0, ROWS_MAX).map((one, at) => ({ key: one.id, class: at === cursor ? "chosen" : "", cells: [
     html`<a class="nowrap" href=${nodeTo(one.name)}><b>${one.name}</b></a> ${one.drainedUntil && html`<span class="badge">drained</span>`}`,
     html`<${State} name=${one.state} /> <span class="soft nowrap">for ${span(one.stateAgeSeconds)}</span>`,
-    findings.has(one.name) && html`<span class="tag warn" title=${findings.get(one.name).summary}>${findings.get(one.name).kind.replace("_", " ")}</span>`,
+    shortage(one.name),
     html`<${Role} host=${one} />`, one.zone, one.address, one.version] }));
   return html`<${Heading} title="Hosts" note=${`${all.filter((one) => one.state === "ALIVE").length} of ${all.length} alive`}>
       <${Filter} label="Filter hosts" query=${query} /><a class="button main" href=${href("add-host")}>Add a host</a><//>
@@ -65,7 +69,7 @@ export function NodeView({ args: [name], query }) {
   const range = rangeOf(query);
   const changes = useChanges({ host: host?.name ?? name }, range);
   if (!host) return html`<h1>Host</h1><${Empty} title=${`No member is named “${name}”`} action=${html`<a class="button" href=${href("nodes")}>All hosts</a>`} />`;
-  const isOwn = (/** @type {any} */ { labels }) => [labels.node, labels.from, labels.to].includes(host.name);
+  const isOwn = concernsHost(host, alerts.value);
   const related = html`<${RelatedAlerts} only=${isOwn} />`, urgent = alerts.value.some((/** @type {any} */ alert) => alert.state === "FIRING" && isOwn(alert));
   return html`<${Heading} title=${host.name} note=${html`<${State} name=${host.state} /> for ${span(host.stateAgeSeconds)} · ${[host.zone, host.address].filter(Boolean).join(" · ")} · <${Role} host=${host} />`}>
       <${MaintenanceButton} node=${host.name} /><${Drain} host=${host} />${!isAnswering(host) && html`<${Forget} host=${host} />`}<//>
@@ -84,7 +88,7 @@ export function NodeView({ args: [name], query }) {
         ${!urgent && related}
         <${Services} host=${host} range=${range} />
         <${Changes} changes=${changes} />
-        <${RecentEvents} most=${10} only=${(/** @type {any} */ event) => event.subject.split(" → ").includes(host.name)} />
+        <${RecentEvents} most=${10} only=${isOwn} />
       </div>
     </div>`;
 }
@@ -115,7 +119,7 @@ function Services({ host, range }) {
   const lost = (data?.unavailable ?? []).filter((/** @type {any} */ one) => one.downNodes.includes(host.name))
     .map((/** @type {any} */ one) => ({ key: one.name, cells: [html`<${Service} name=${one.name} />`, html`<span class="bad">no data</span>`, "", ""] }));
   const rows = [...lost, ...running.filter((/** @type {any} */ row) => !lost.some((/** @type {any} */ one) => one.key === row.key))];
-  return html`<${Card} title="Services" id="host-services" aside=${rows.length > lost.length && html`<span class="soft small">figures over all their hosts</span>`}><${Refusal} failure=${failure} />
+  return html`<${Card} title="Services" id="host-services" aside=${rows.length > lost.length && html`<span class="soft small">figures over all their hosts</span>`}><${Refusal} failure=${failure} /><${Widened} coverage=${data?.coverage} />
     ${rows.length ? html`<${Table} label="Services on this host" rows=${rows} columns=${["Service", number("Rate"), number("Errors"), number("p95")]} />`
       : data && html`<p class="soft small">No service reported requests from this host. <a href=${href("connect")}>Connect an application</a>.</p>`}<//>`;
 }
@@ -129,14 +133,17 @@ function Links({ host }) {
     const [peer, direction] = link.from.id === host.id ? [link.to.name, "out"] : [link.from.name, "in"];
     peers.set(peer, { ...peers.get(peer), [direction]: link });
   }
-  const worst = (/** @type {any} */ pair) => Math.min(rank(pair.out?.state), rank(pair.in?.state));
+  /** The keys that order a peer, each the higher the worse. */
+  const badness = (/** @type {any} */ pair) => [(/** @type {any} */ link) => -rank(link?.state), (/** @type {any} */ link) => currentMeasures(link) && lossOf(link),
+    (/** @type {any} */ link) => currentMeasures(link)?.rttP50Seconds].map((key) => Math.max(key(pair.out) ?? 0, key(pair.in) ?? 0));
+  const worseFirst = (/** @type {number[]} */ a, /** @type {number[]} */ b) => b.map((key, at) => key - a[at]).find(Boolean) ?? 0;
   const half = (/** @type {any} */ link) => (link ? [html`<a href=${linkTo(link.from.name, link.to.name)}><${State} name=${link.state} /></a>`,
     !currentMeasures(link) || lossOf(link) === undefined ? "" : percent(lossOf(link)), currentMeasures(link)?.rttP50Seconds === undefined ? "" : duration(link.measures.rttP50Seconds)] : [html`<span class="soft">not probed</span>`, "", ""]);
   const figures = [number(html`<${Term} name="loss">Loss<//>`, "optional"), number(html`<${Term} name="RTT" />`, "optional")];
-  const rows = [...peers].sort((a, b) => worst(a[1]) - worst(b[1])).slice(0, ROWS_MAX)
+  const rows = [...peers].sort((a, b) => worseFirst(badness(a[1]), badness(b[1]))).slice(0, ROWS_MAX)
     .map(([peer, pair]) => ({ key: peer, cells: [html`<a href=${nodeTo(peer)}>${peer}</a>`, ...half(pair.out), ...half(pair.in)] }));
   return html`<${Card} title=${html`Links <span class="soft">to ${count(peers.size, "peer")}, worst first</span>`}><${Refusal} failure=${failure} />
-    ${rows.length ? html`<${Table} label="Links" rows=${rows} columns=${["Peer", "Outbound", ...figures, "Inbound", ...figures]} />`
+    ${rows.length ? html`<${Table} label="Links" rows=${rows} columns=${["Peer", "Probes to it", ...figures, "Probes from it", ...figures]} />`
       : data && html`<p class="soft small">Links are measured between hosts. <a href=${href("add-host")}>Add a host</a>.</p>`}<//>`;
 }
 

@@ -20,7 +20,7 @@ export function Outlook({ from, to, windows, reply }) {
   const chart = useMemo(() => reply?.forecast && chartOf(reply, windows), [reply, windows]);
   if (!reply) return null;
   return html`<section class="card stack" id="outlook">
-    <h2>Baseline and forecast <span class="soft">${from} → ${to}</span></h2>
+    <h2>Baseline and forecast <span class="soft">${from} ⇄ ${to}</span></h2>
     <p class="small">${chart ? summaryOf(reply) : "No baseline: it takes a minute of replies."}</p>
     ${chart && html`<div class="charts"><${Chart} ...${chart} title="RTT p50; ▲ and ▼ mark change points" words=${duration} height=${170} /></div>`}
     ${reply.changes.slice(-CHANGES_SHOWN).reverse().map((change) => html`<p class="small" key=${change.onset + change.text}>

@@ -17,7 +17,7 @@ export function patterns(matrix) {
     const from = matrix.from[at], to = matrix.to[at];
     if (!alive[from] || !alive[to] || matrix.state[at] < UP) continue;
     const age = matrix.stateAge[at];
-    links.push({ from, to, at, bad: matrix.state[at] >= DEGRADED, down: matrix.state[at] > DEGRADED, ages: age === null ? [] : [age] });
+    links.push({ from, to, at, bad: matrix.state[at] >= DEGRADED, down: matrix.state[at] > DEGRADED, slower: matrix.slower[at] === "forward", ages: age === null ? [] : [age] });
   }
   if (!links.some((link) => link.bad)) return { found: [], more: 0 };
   const found = [];
@@ -25,7 +25,8 @@ export function patterns(matrix) {
   const take = (some, text, target) => {
     const bad = some.filter((link) => link.bad && !explained.has(link));
     if (bad.length === 0) return;
-    found.push({ level: bad.some((link) => link.down) ? "bad" : "warn", text: text + worst(matrix, bad), ...target, links: bad.map((link) => [matrix.nodes[link.from].name, matrix.nodes[link.to].name]) });
+    const name = goesOneWay(matrix, bad) ? text : text.replace(" → ", " ⇄ ");
+    found.push({ level: bad.some((link) => link.down) ? "bad" : "warn", text: name + worst(matrix, bad), ...target, links: bad.map((link) => [matrix.nodes[link.from].name, matrix.nodes[link.to].name]) });
     bad.forEach((link) => explained.add(link));
   };
   turnEchoes(matrix, links);
@@ -66,7 +67,7 @@ function nodes(matrix, links, take, explained) {
     const outBad = share(out, explained) >= SHARE, intoBad = share(into, explained) >= SHARE;
     const target = { node: name };
     if (outBad && intoBad) take([...out, ...into], "all links of " + name + ": ", target);
-    else if (outBad) take(out, leaves(matrix, out) ? "all traffic that " + name + " sends: " : "all links that " + name + " measures, while peers see it as healthy: ", target);
+    else if (outBad) take(out, goesOneWay(matrix, out) ? "all traffic that " + name + " sends: " : "all links that " + name + " measures, while peers see it as healthy: ", target);
     else if (intoBad) take(into, "all links to " + name + ": ", target);
   }
 }
@@ -126,7 +127,7 @@ function wayOf(there, back) {
 
 /**
  * What is lost from a to b is missed by both: a's probes on the way there, b's on the way back. It is named once, as the direction
- * that loses: a link that loses on the way back is not bad itself, if the other one loses on the way there; that one is.
+ * that loses: a link that loses on the way back is not bad itself, if the other one loses on the way there; that one is. The same goes for delay.
  */
 function turnEchoes(matrix, links) {
   const byEnds = new Map(links.map((link) => [link.from + ">" + link.to, link]));
@@ -137,7 +138,10 @@ function turnEchoes(matrix, links) {
     const back = lost(link, "lostReverse"), there = lost(other, "lostForward");
     const against = lost(link, "lostForward") + lost(other, "lostReverse");
     // in one window few probes are lost, and one of the two may by chance have lost none
-    if (back + there === 0 || ONE_WAY * against > back + there || (there === 0 && !other.bad)) continue;
+    const losesBack = back + there > 0 && ONE_WAY * against <= back + there && (there > 0 || other.bad);
+    const slowBack = against === 0 && (matrix.slower[link.at] === "reverse" || (!matrix.slower[link.at] && matrix.slower[other.at] === "forward"));
+    if (!losesBack && !slowBack) continue;
+    other.slower ||= slowBack;
     link.bad = false;
     other.bad = true;
     other.ages.push(...link.ages);
@@ -149,5 +153,8 @@ function leaves(matrix, links) {
   const lost = (column) => sum(links.map((link) => matrix[column][link.at] ?? 0));
   return wayOf(lost("lostForward"), lost("lostReverse")) === "there";
 }
+
+/** Whether the trouble is known to be on the way there, so that a single arrow may name it. */
+const goesOneWay = (matrix, links) => leaves(matrix, links) || links.every((link) => link.slower);
 
 const sum = (values) => values.reduce((total, value) => total + value, 0);

@@ -4,6 +4,12 @@ import { signal } from "./ui.js";
 /** The part of a query that is the time range. */
 export const timeOf = ({ range, start, end, compare }) => ({ range, start, end, compare });
 
+/** The part of a query that selects a deployment. */
+export const deploymentOf = ({ environment, namespace, version, zone }) => ({ environment, namespace, version, zone });
+
+/** The views that show and obey it. */
+const BY_DEPLOYMENT = ["services", "service", "explore", "logs", "metrics"];
+
 /** Spread into a link's query to leave the time range behind. */
 export const NO_TIME = timeOf({});
 
@@ -29,9 +35,10 @@ addEventListener("hashchange", () => {
   if (before.view !== route.value.view || String(before.args) !== String(route.value.args)) scrollTo(0, 0);
 });
 
-/** A link to a view. It keeps the current time range unless the query sets its own. */
+/** A link to a view. It keeps the current time range, and the deployment if the view obeys one, unless the query sets its own. */
 export function href(view, args = [], query = {}) {
-  const kept = Object.entries({ ...timeOf(route.value.query), ...query }).filter(([, value]) => value !== undefined && value !== null && value !== "");
+  const now = route.value.query;
+  const kept = Object.entries({ ...timeOf(now), ...(BY_DEPLOYMENT.includes(view) && deploymentOf(now)), ...query }).filter(([, value]) => value !== undefined && value !== null && value !== "");
   const text = new URLSearchParams(kept).toString();
   return "#/" + [view === "home" ? "" : view, ...args.map(encodeURIComponent)].filter(Boolean).join("/") + (text ? "?" + text : "");
 }
@@ -44,7 +51,8 @@ export function go(view, args, query) {
 export function setQuery(changes, { undoable = false } = {}) {
   const now = route.value;
   const query = { ...now.query, ...changes };
-  history[undoable ? "pushState" : "replaceState"](null, "", href(now.view, now.args, query));
+  const address = href(now.view, now.args, query);
+  history[undoable && address !== href(now.view, now.args, now.query) ? "pushState" : "replaceState"](null, "", address);
   route.value = parse();
 }
 

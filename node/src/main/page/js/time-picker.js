@@ -1,11 +1,11 @@
 // @ts-check
 // The control for the shared time range.
-import { html, useState } from "./ui.js";
+import { html, useSignals, useState } from "./ui.js";
 import { Icon } from "./icons.js";
 import { Menu } from "./parts.js";
 import { route, setQuery } from "./route.js";
-import { COMPARISONS, PRESETS, defaultRanges, describeRange, isFixed, presetOf, rangeOf, zoomTo } from "./time-range.js";
-import { day } from "./words.js";
+import { COMPARISONS, PRESETS, comparisons, defaultRanges, describeRange, isFixed, presetOf, rangeOf, setRange, zoomTo } from "./time-range.js";
+import { clock, day } from "./words.js";
 
 /** @param {number} seconds Unix time @returns {string} the value of a datetime-local input */
 const inputValue = (seconds) => day(new Date(seconds * 1000)) + "T" + new Date(seconds * 1000).toTimeString().slice(0, 8);
@@ -15,8 +15,19 @@ const secondsOf = (value, initial) => (Date.parse(value) === Date.parse(inputVal
 
 /** @param {{query: import("./views.js").Query}} props */
 export function TimePicker({ query }) {
-  const label = html`<${Icon} name="clock" /><span>${describeRange(query)}${query.compare ? ", compared" : ""}</span>`;
+  useSignals(comparisons);
+  const compared = comparisons.value.some(({ failure }) => !failure) ? ", compared" : ", no comparison here";
+  const label = html`<${Icon} name="clock" /><span>${describeRange(query)}${query.compare && compared}</span>`;
   return html`<${Menu} id="time-range" label=${label} panel=${(/** @type {() => void} */ close) => html`<${Panel} query=${query} close=${close} />`} />`;
+}
+
+/** Says so if the earlier period could not be read, or is not the one that was chosen. */
+export function ComparisonNotice() {
+  useSignals(comparisons);
+  const failure = comparisons.value.find((one) => one.failure)?.failure;
+  const periods = new Set(comparisons.value.flatMap(({ period }) => (period ? [`${clock(period.start * 1000)} to ${clock(period.end * 1000)}`] : [])));
+  if (failure) return html`<p class="partial" id="comparison" role="status">◐ The earlier period could not be read: ${failure.message}</p>`;
+  return periods.size > 0 && html`<p class="soft small" id="comparison">Totals that are kept by the minute are compared with ${[...periods].join(", or ")}.</p>`;
 }
 
 /** @param {{query: import("./views.js").Query, close: () => void}} props */
@@ -24,7 +35,7 @@ function Panel({ query, close }) {
   const [{ start, end }] = useState(() => rangeOf(query));
   const [error, setError] = useState("");
   const choose = (/** @type {string} */ range) => {
-    setQuery({ range: range === "onset" ? "" : range, start: "", end: "" }, { undoable: true });
+    setRange({ range: range === "onset" ? "" : range });
     close();
   };
   const apply = (/** @type {any} */ event) => {

@@ -1,5 +1,6 @@
 // @ts-check
 // The time range that all views share. It lives in the URL: `range=6h` or `start` and `end` in Unix seconds, and `compare`.
+import { signal, useEffect } from "./ui.js";
 import { useGet } from "./api.js";
 import { route, setQuery } from "./route.js";
 import { clock, span } from "./words.js";
@@ -73,6 +74,53 @@ export function sinceUntil(range, back = 0) {
 /** Longer ranges change less and cost more. @param {Range} range */
 export const refreshOf = ({ start, end, live, growing }) => ({ refreshSeconds: live || growing || end > Date.now() / 1000 ? Math.max(10, (end - start) / 240) : 0 });
 
+/** The period that a reply's figures cover, if a source widened the range. @param {any} reply @returns {Range | undefined} */
+function widenedOf(reply) {
+  /** @type {{start: string, end: string}[]} */
+  const periods = reply?.coverage?.widened ?? [];
+  if (!periods.length) return undefined;
+  return { start: Math.min(...periods.map(({ start }) => Date.parse(start))) / 1000, end: Math.max(...periods.map(({ end }) => Date.parse(end))) / 1000, live: false, offset: 0 };
+}
+
+/** Whole minutes that end before a widened period, which no source widens again. @param {Range} widened @param {Range} range @returns {Range} */
+function minutesBefore(widened, range) {
+  const length = 60 * Math.max(1, Math.round((range.live ? range.end - range.start : widened.end - widened.start) / 60));
+  const end = 60 * Math.floor(Math.min(widened.start, widened.start - range.offset + length) / 60);
+  return { start: end - length, end, live: false, offset: 0 };
+}
+
+/**
+ * The comparisons that the current view draws. Each has the failure of its read, and its period if that had to differ from the one chosen.
+ * @type {{value: {failure?: Error | null, period?: Range}[]}}
+ */
+export const comparisons = signal([]);
+
+/**
+ * Reads a route for the period that the range is compared with. It never overlaps that of the `current` reply, and is read again with it.
+ * @param {string | null} path @param {Record<string, unknown>} parameters @param {Range} range @param {any} current
+ * @param {(range: Range, back: number) => object} [period]
+ */
+export function useEarlier(path, parameters, range, current, period = startEnd) {
+  const compared = Boolean(path && range.offset);
+  const own = widenedOf(current);
+  const exact = useGet(compared && !own ? path : null, { ...parameters, ...period(range, range.offset) });
+  useEffect(() => {
+    if (exact.data || exact.failure) exact.reload();
+  }, [current]);
+  const theirs = widenedOf(exact.data);
+  const snapped = compared && (own || theirs?.end > range.start) ? minutesBefore(own ?? range, range) : undefined;
+  const whole = useGet(snapped ? path : null, { ...parameters, ...(snapped && period(snapped, 0)) });
+  const { data: earlier, failure } = snapped ? whole : exact;
+  const shown = snapped ?? theirs;
+  useEffect(() => {
+    if (!compared) return undefined;
+    const entry = { failure, period: shown };
+    comparisons.value = [...comparisons.value, entry];
+    return () => (comparisons.value = comparisons.value.filter((other) => other !== entry));
+  }, [compared, failure, shown?.start, shown?.end]);
+  return earlier;
+}
+
 /**
  * Reads a route for the range and, as `earlier`, for the period that it is compared with.
  * @param {string | null} path @param {Record<string, unknown>} parameters @param {Range} range
@@ -80,11 +128,13 @@ export const refreshOf = ({ start, end, live, growing }) => ({ refreshSeconds: l
  */
 export function useRanged(path, parameters, range, period = startEnd) {
   const current = useGet(path, { ...parameters, ...period(range, 0) }, refreshOf(range));
-  const earlier = useGet(range.offset ? path : null, { ...parameters, ...period(range, range.offset) }, refreshOf(range));
-  return { ...current, earlier: earlier.data };
+  return { ...current, earlier: useEarlier(path, parameters, range, current.data, period) };
 }
 
-/** The browser's Back button undoes it. @param {number} start Unix seconds @param {number} end */
-export function zoomTo(start, end) {
-  setQuery({ start: Math.floor(start), end: Math.ceil(Math.max(end, start + ZOOM_SECONDS_MIN)), range: "" }, { undoable: true });
+/** Drops what was chosen within the old range. The browser's Back button undoes it. @param {Record<string, string | number>} changes */
+export function setRange(changes) {
+  setQuery({ range: "", start: "", end: "", until: "", select: route.value.query.select === "errors" ? "errors" : "", ...changes }, { undoable: true });
 }
+
+/** @param {number} start Unix seconds @param {number} end */
+export const zoomTo = (start, end) => setRange({ start: Math.floor(start), end: Math.ceil(Math.max(end, start + ZOOM_SECONDS_MIN)) });

@@ -14,6 +14,7 @@
  * @property {string} [key] keyboard shortcut
  * @property {string[]} [needs] the lists of live.js that it reads
  * @property {string} [range] its time range when the URL has none; one hour if absent
+ * @property {boolean} [timeless] it has no time range, so the bar shows none
  *
  * @typedef {Record<string, string>} Query
  * @typedef {{args: string[], query: Query}} ViewProps
@@ -34,30 +35,30 @@ export const VIEWS = [
   { name: "reports", section: "incidents", tab: "Reports", range: "30d", load: () => import("./reports.js") },
 
   { name: "explore", section: "explore", tab: "Traces", key: "t", load: () => import("./tracing/search.js") },
-  { name: "trace", section: "explore", load: () => import("./tracing/trace.js") },
-  { name: "compare", section: "explore", load: () => import("./tracing/compare.js") },
+  { name: "trace", section: "explore", timeless: true, load: () => import("./tracing/trace.js") },
+  { name: "compare", section: "explore", timeless: true, load: () => import("./tracing/compare.js") },
   { name: "logs", section: "explore", tab: "Logs", key: "o", load: () => import("./tracing/logs.js") },
   { name: "metrics", section: "explore", tab: "Metrics", load: () => import("./tracing/metrics.js") },
   { name: "promql", section: "explore", tab: "PromQL", load: () => import("./promql/view.js") },
 
   { name: "services", section: "services", tab: "Services", key: "v", needs: ["links", "alerts"], load: () => import("./tracing/services.js"), component: "Services" },
   { name: "service", section: "services", needs: ["links", "alerts"], load: () => import("./tracing/services.js"), component: "ServicePage" },
-  { name: "coverage", section: "services", tab: "Coverage", load: () => import("./coverage.js") },
-  { name: "workloads", section: "services", tab: "Workloads", load: () => import("./workloads.js"), component: "Workloads" },
-  { name: "workload", section: "services", load: () => import("./workloads.js"), component: "Workload" },
+  { name: "coverage", section: "services", tab: "Coverage", timeless: true, load: () => import("./coverage.js") },
+  { name: "workloads", section: "services", tab: "Workloads", timeless: true, load: () => import("./workloads.js"), component: "Workloads" },
+  { name: "workload", section: "services", timeless: true, load: () => import("./workloads.js"), component: "Workload" },
   { name: "targets", section: "services", tab: "Targets", load: () => import("./targets.js") },
 
-  { name: "nodes", section: "nodes", tab: "Hosts", key: "n", needs: ["hosts"], load: () => import("./node.js"), component: "NodesView" },
+  { name: "nodes", section: "nodes", tab: "Hosts", key: "n", needs: ["hosts"], timeless: true, load: () => import("./node.js"), component: "NodesView" },
   { name: "node", section: "nodes", needs: ["hosts", "alerts", "silences"], load: () => import("./node.js"), component: "NodeView" },
   { name: "network", section: "nodes", tab: "Network", key: "m", needs: ["links", "alerts"], load: () => import("./network.js") },
   { name: "graph", section: "nodes", tab: "Graph", key: "g", needs: ["links"], load: () => import("./network.js"), component: "Graph" },
   { name: "link", section: "nodes", needs: ["hosts", "alerts"], load: () => import("./link.js"), component: "LinkView" },
 
-  { name: "receivers", section: "receivers", tab: "Receivers", load: () => import("./receivers.js") },
-  { name: "routes", section: "receivers", tab: "Routes", load: () => import("./settings/routes.js") },
-  { name: "tokens", section: "receivers", tab: "Tokens", load: () => import("./settings/tokens.js") },
-  { name: "add-host", section: "receivers", tab: "Add a host", needs: ["hosts"], load: () => import("./settings/add-host.js") },
-  { name: "connect", section: "receivers", tab: "Connect an application", load: () => import("./settings/connect.js") },
+  { name: "receivers", section: "receivers", tab: "Receivers", timeless: true, load: () => import("./receivers.js") },
+  { name: "routes", section: "receivers", tab: "Routes", timeless: true, load: () => import("./settings/routes.js") },
+  { name: "tokens", section: "receivers", tab: "Tokens", timeless: true, load: () => import("./settings/tokens.js") },
+  { name: "add-host", section: "receivers", tab: "Add a host", needs: ["hosts"], timeless: true, load: () => import("./settings/add-host.js") },
+  { name: "connect", section: "receivers", tab: "Connect an application", timeless: true, load: () => import("./settings/connect.js") },
 ];
 
 /**

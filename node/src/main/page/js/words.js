@@ -29,6 +29,9 @@ export function count(n, one, many = one + "s") {
   return n + " " + (n === 1 ? one : many);
 }
 
+/** A link as its first end measures it, there and back. A single arrow is kept for what goes one way. */
+export const roundTrip = (from, to) => from + " ⇄ " + to;
+
 /** Three digits: 412 µs, 1.28 ms, 2.04 s. */
 export function duration(seconds) {
   if (!known(seconds)) return "unknown";

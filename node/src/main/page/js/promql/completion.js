@@ -12,11 +12,13 @@ const FUNCTIONS = [...AGGREGATIONS, "rate", "increase", "histogram_quantile", "t
   "quantile_over_time", "absent", "absent_over_time", "histogram_count", "histogram_sum", "histogram_avg", "histogram_fraction", "label_replace", "label_join",
   "abs", "ceil", "floor", "round", "clamp", "clamp_min", "clamp_max", "time", "timestamp", "vector", "scalar"];
 
+/** The names of the metrics that have samples in a period. @param {{start?: number, end?: number} | null} period null sends no request @returns {string[] | undefined} */
+export const useMetricNames = (period) => useGet(period && PROMETHEUS + "label/__name__/values", period ?? {}).data?.data;
+
 /** @param {any} context @param {{start: number, end?: number}} period @returns {{text: string, note?: string}[]} */
 function useSuggestions(context, period) {
   const { kind, typed = "", label, metric, words = [] } = context ?? {};
-  /** @type {string[]} */
-  const metrics = useGet(context ? PROMETHEUS + "label/__name__/values" : null, period).data?.data ?? [];
+  const metrics = useMetricNames(context && period) ?? [];
   const match = kind === "label" ? words.filter((/** @type {string} */ word) => metrics.includes(word)) : metric;
   const path = { value: `label/${label}/values`, matcher: "labels", label: "labels" }[kind];
   /** @type {string[]} */

@@ -3,6 +3,7 @@
 
 export const AGGREGATIONS = ["sum", "avg", "min", "max", "count"];
 
+const KEYWORDS = ["and", "or", "unless", "offset", "bool", "atan2", "inf", "nan", "group_left", "group_right"];
 const STRING = /"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|`[^`]*`/g;
 const NAME = /[a-zA-Z_:][\w:]*/g;
 
@@ -14,6 +15,10 @@ export const metricText = (name) => (/^[a-zA-Z_:][\w:]*$/.test(name) ? name : `{
 
 /** The words of a query that may be metrics. @param {string} query */
 export const wordsOf = (query) => [...new Set(query.replace(STRING, "").replace(/\{[^}]*\}?|\[[^\]]*\]?/g, " ").match(NAME))];
+
+/** The metrics that a query names: its words that are no function, keyword, label or number. @param {string} query */
+export const metricsOf = (query) => wordsOf(query.replace(STRING, "").replace(/#.*/g, "").replace(/\b(?:by|without|on|ignoring|group_left|group_right)\s*\([^)]*\)/g, " ")
+  .replace(/[\w:]+\s*\(|(?<![\w:])\d[\w.]*/g, " ")).filter((word) => !KEYWORDS.includes(word.toLowerCase()));
 
 /**
  * What may be typed at the end of a text.

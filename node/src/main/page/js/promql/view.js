@@ -8,14 +8,17 @@ import { TimeChart } from "../time-chart.js";
 import { rangeOf, startEnd, useRanged } from "../time-range.js";
 import { QueryBox } from "../tracing/query-box.js";
 import { Outcome, compact, paletteName } from "../tracing/shared.js";
-import { PROMQL } from "./completion.js";
-import { AGGREGATIONS, around, grouped, splitLabels } from "./language.js";
+import { bytes, clock, span } from "../words.js";
+import { PROMQL, useMetricNames } from "./completion.js";
+import { AGGREGATIONS, around, grouped, metricsOf, splitLabels } from "./language.js";
 
 /** @typedef {import("../views.js").Query} Query */
 /** @typedef {import("../time-range.js").Range} Range */
 
 const ROUTE = "run-prom-ql";
 const POINTS = 240;
+/** A step shows a series only if it has a sample this recent. */
+const LOOKBACK_SECONDS = 300;
 const LINES_MAX = 10;
 const ROWS_MAX = 200;
 const EXAMPLES = {
@@ -67,6 +70,17 @@ function Grouping({ query, range }) {
 /** JSON has NaN and the infinities as text. @param {{value?: number | string, histogram: string}} point */
 const valueText = ({ value, histogram }) => (typeof value === "number" ? value.toLocaleString("en-US", { maximumSignificantDigits: 6 }) : (value ?? histogram));
 
+/** Says why, as far as that can be told. @param {{names: string[], step: number, partial: boolean}} properties `names` are the query's metrics */
+function NoSeries({ names, step, partial }) {
+  const stored = useMetricNames(names.length && !partial ? { start: 0 } : null);
+  const unknown = names.find((name) => stored && !stored.includes(name));
+  if (partial) return html`<${Empty} title="No series on the hosts that answered" />`;
+  if (unknown) return html`<${Empty} title=${`No metric is named “${unknown}”`}>Type a part of its name to see those that exist.<//>`;
+  return html`<${Empty} title="No matching series">${step > LOOKBACK_SECONDS
+    ? `This range is read in steps of ${span(step)}, which miss a series that lasted less. Choose a shorter time range, or remove a condition.`
+    : "Remove a condition or choose a longer time range."}<//>`;
+}
+
 /** @param {{query: Query, range: Range, route?: string}} properties */
 export function Result({ query, range, route = ROUTE }) {
   const text = grouped(query.q, query.aggregate, labelsOf(query));
@@ -86,14 +100,16 @@ export function Result({ query, range, route = ROUTE }) {
     label: series.name, colour: paletteName(at), value: (/** @type {any} */ row) => row.value,
     rows: rows(series), earlier: rows(earlier?.series.find((/** @type {any} */ other) => key(other) === key(series))),
   }));
+  const inBytes = all.every((series) => series.labels.__name__?.endsWith("_bytes"));
+  const format = (/** @type {number} */ value) => (inBytes && value >= 1e4 ? bytes(value) : compact(value));
   const histograms = all.some((series) => series.points.at(-1).histogram);
   return html`<${Refusal} failure=${failure} />
     ${notes.length > 0 && html`<div class="partial" role="status">${notes.map((note) => html`<p key=${note}>◐ ${note}</p>`)}</div>`}
-    ${all.length === 0 ? html`<${Empty} title=${data.unreached.length ? "No series on the hosts that answered" : "No matching series"}>Remove a condition or choose a longer time range.<//>`
-    : html`<${Card} id="plot"><${TimeChart} title=${shared || text} lines=${lines} height=${260} range=${range} step=${step} format=${compact} />
+    ${all.length === 0 ? html`<${NoSeries} names=${route === ROUTE ? metricsOf(query.q) : []} step=${step} partial=${data.unreached.length > 0} />`
+    : html`<${Card} id="plot"><${TimeChart} title=${shared || text} lines=${lines} height=${260} range=${range} step=${step} format=${format} />
         ${all.length > LINES_MAX && html`<p class="soft small">Showing the ${LINES_MAX} highest of ${all.length} series. Group them to see the rest.</p>`}
         ${histograms && html`<p class="soft small">Native histograms are not drawn. Use histogram_quantile or histogram_count.</p>`}<//>
-      <${Card}><${Table} id="series" label="Series" columns=${["Series", { label: "Last value", class: "number" }]}
-          rows=${all.slice(0, ROWS_MAX).map((series) => ({ key: key(series), cells: [all.length > 1 ? series.name : shared || "value", valueText(series.points.at(-1))] }))} />
+      <${Card}><${Table} id="series" label="Series" columns=${["Series", { label: "Last value", class: "number" }, { label: "At", class: "number nowrap" }]}
+          rows=${all.slice(0, ROWS_MAX).map((series) => ({ key: key(series), cells: [all.length > 1 ? series.name : shared || "value", valueText(series.points.at(-1)), clock(series.points.at(-1).time)] }))} />
         ${all.length > ROWS_MAX && html`<p class="soft small">Showing ${ROWS_MAX} of ${all.length} series.</p>`}<//>`}`;
 }

@@ -1,13 +1,13 @@
 // @ts-check
 // What the service map says about its arrows in words: the one that was clicked, and the table of all.
-import { html, useEffect, useRef } from "../ui.js";
+import { html } from "../ui.js";
 import { Facts, SHAPES, Table, number, optional, wrapping } from "../parts.js";
 import { href, linkTo, route } from "../route.js";
 import { Term } from "../terms.js";
 import { duration } from "../words.js";
 import { EdgeHistory } from "./edge-history.js";
 import { connectionsOf, failuresOf, figuresOf, isFailing, latencyOf, rank, rateOf, sumOf } from "./map-model.js";
-import { accuracyMark, rate, whole } from "./shared.js";
+import { accuracyMark, rate, useInView, whole } from "./shared.js";
 
 /** @typedef {import("./map-model.js").Arrow} Arrow */
 /** @typedef {(edges: any[]) => import("./map-network.js").NetworkState | undefined} NetworkOf */
@@ -43,19 +43,20 @@ export function ArrowTable({ id, arrows, networkOf }) {
     ${arrows.length > ROWS_MAX && html`<p class="soft small">These are the ${ROWS_MAX} failing or busiest. Search for the others.</p>`}`;
 }
 
-/** @param {{arrow: Arrow, networkOf: NetworkOf, range: import("../time-range.js").Range, filters: object}} props */
-export function EdgeDetails({ arrow, networkOf, range, filters }) {
+/** @param {{arrow: Arrow, before?: Arrow["figures"], networkOf: NetworkOf, range: import("../time-range.js").Range, filters: object}} props `before` is of the earlier period */
+export function EdgeDetails({ arrow, before, networkOf, range, filters }) {
   const { from, to, figures, edges } = arrow;
-  const panel = useRef();
-  useEffect(() => panel.current.scrollIntoView({ block: "nearest" }), []);
+  const panel = useInView();
+  const calls = (/** @type {Arrow["figures"]} */ of) => `${accuracyMark(of)}${whole(of.count)} at ${rateOf(of)}`;
+  const was = (/** @type {(of: Arrow["figures"]) => string} */ text) => before?.count > 0 && text(before) && html`<div class="soft small">was ${text(before)}</div>`;
   const protocols = [...new Set(edges.flatMap((edge) => edge.protocols))].join(", "), network = networkOf(edges);
   const parts = edges.map((edge) => /** @type {Arrow} */ ({ from: { name: edge.caller }, to: { name: edge.callee }, edges: [edge], figures: figuresOf([edge]) }));
   return html`<section id="edge" class="stack" ref=${panel} aria-label="The selected calls">
     <div class="bar apart"><h3 class="wrap">${from.name} → ${to.name}</h3><a class="button" href=${here({ caller: "", callee: "" })}>Close</a></div>
     <${Facts} list=${[
-      ["Calls", figures ? `${accuracyMark(figures)}${whole(figures.count)} at ${rateOf(figures)}` : "not measured, " + connectionsOf(edges)],
-      ["Failed", figures?.count > 0 && html`<span class=${isFailing(arrow) ? "bad" : ""}>${failuresOf(figures)}</span>`],
-      [html`<${Term} name="p95" />`, figures && latencyOf(figures)],
+      ["Calls", figures ? html`${calls(figures)}${was(calls)}` : "not measured, " + connectionsOf(edges)],
+      ["Failed", figures?.count > 0 && html`<span class=${isFailing(arrow) ? "bad" : ""}>${failuresOf(figures)}</span>${was(failuresOf)}`],
+      [html`<${Term} name="p95" />`, figures && latencyOf(figures) && html`${latencyOf(figures)}${was(latencyOf)}`],
       ["Time waited", edges.every((edge) => edge.waitedPerSecond !== undefined) && duration(sumOf(edges, "waitedPerSecond")) + " per second"],
       ["Messages", messagesOf(edges)],
       ["Waiting now", edges.some((edge) => edge.waiting !== undefined) && sumOf(edges, "waiting")],

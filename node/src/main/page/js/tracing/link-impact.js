@@ -15,7 +15,7 @@ const COLUMNS = ["Call", "Hosts", number("Calls"), number("Errors"), number("Med
 export default function LinkImpact({ args, query }) {
   const [from, to] = args.map((node) => memberIndex.value.get(node)?.name ?? node);
   const result = useGet("link-impact", { ...startEnd(rangeOf(query)), from, to }, { refreshSeconds: 30 });
-  if (!result.data?.calls.length) return null;
+  if (!result.data?.calls.length) return result.failure && html`<${Outcome} of=${result} />`;
   return html`<section class="card stack tracing" id="link-impact">
     <div class="row apart"><h2>Services that use this link</h2>
       <a href=${href("explore", [], { link: from + "," + to, verdict: "network" })}>Traces slowed by this link</a></div>

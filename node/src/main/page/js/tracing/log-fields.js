@@ -9,7 +9,7 @@ import { Outcome, whole } from "./shared.js";
 const USUAL = ["service_name", "node", "level"];
 
 /** @param {string} key */
-const labelName = (key) => key.replace(/\W/g, "_").replace(/^(?=\d)/, "_");
+export const labelName = (key) => key.replace(/\W/g, "_").replace(/^(?=\d)/, "_");
 
 /** The fields on offer are those of the lines shown. @param {{logs: any[], filter: Record<string, unknown>, query: import("./shared.js").Query}} properties */
 export function LogFields({ logs, filter, query }) {

@@ -12,8 +12,8 @@ import { Outcome, Service, compact, whole } from "./shared.js";
 const LEVELS = { WARN: "warn", ERROR: "bad", FATAL: "bad" };
 const EARLIER = { 3600: "hour", 21600: "6 hours", 86400: "day", 604800: "week" };
 
-/** @param {{summary: any, range: import("../time-range.js").Range}} props */
-export function LogVolume({ summary, range }) {
+/** @param {{summary: any, earlier?: any, range: import("../time-range.js").Range}} props */
+export function LogVolume({ summary, earlier, range }) {
   const step = summary.stepSeconds;
   // An open range reaches into the future, for hosts whose clocks run fast.
   const begun = summary.volume.filter((/** @type {any} */ row) => Date.parse(row.start) < Math.min(Date.now(), range.end * 1000));
@@ -21,8 +21,8 @@ export function LogVolume({ summary, range }) {
   const [before, last] = begun.slice(-2);
   const rows = last && Date.parse(last.start) + step * 1000 > Date.now() && Number(last.records) < Number(before.records) ? begun.slice(0, -1) : begun;
   const line = (/** @type {string} */ label, /** @type {string} */ field, /** @type {string} */ colour) => ({ label, colour, fill: true, value: (/** @type {any} */ row) => Number(row[field]) });
-  return html`<${Card} id="log-volume"><${TimeChart} title=${`Records per ${step === 60 ? "minute" : span(step)}; ${whole(Number(summary.records))} in all`}
-    range=${range} step=${step} rows=${rows} format=${compact} height=${110}
+  return html`<${Card} id="log-volume"><${TimeChart} title=${`Records per ${step === 60 ? "minute" : span(step)}; ${whole(Number(summary.records))} in all${earlier ? ", was " + whole(earlier.records) : ""}`}
+    range=${range} step=${step} rows=${rows} earlier=${earlier?.volume} format=${compact} height=${110}
     lines=${[line("all", "records", "there"), line("warnings", "warnings", "warn"), line("errors", "errors", "bad")]} /><//>`;
 }
 
@@ -30,7 +30,7 @@ export function LogVolume({ summary, range }) {
 export function LogPatterns({ summary: { patterns, records, otherRecords }, query }) {
   const rows = patterns.map((/** @type {any} */ one) => ({ key: one.service + "\n" + one.id, cells: [
     html`${whole(Number(one.records))}<div class="soft small">${percent(one.records / records)}</div>`,
-    html`<a href=${href("logs", [], { ...query, group: "", service: one.service, pattern: one.id })}><code>${one.text || "(empty)"}</code></a>
+    html`<a href=${href("logs", [], { ...query, group: "", of: one.service, pattern: one.id })}><code>${one.text || "(empty)"}</code></a>
       <div class="small"><b class=${LEVELS[one.severity] ?? "soft"}>${one.severity}</b> <${Service} name=${one.service} /></div>`,
     clock(one.first), clock(one.last)] }));
   return html`<${Card}><${Table} id="log-patterns" label="Log patterns" rows=${rows} columns=${[number("Records"), wrapping("Pattern"), optional("First"), optional("Last")]} />

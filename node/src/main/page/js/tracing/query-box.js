@@ -14,6 +14,7 @@ import { useGet } from "../api.js";
  */
 
 const SUGGESTIONS_MAX = 30;
+const CARET_KEYS = ["Home", "End", "ArrowLeft", "ArrowRight"];
 const OPERATORS = ["=", "!=", ">", ">=", "<", "<=", "=~", "!~"];
 const FUNCTIONS = ["rate()", "rate() by (resource.service.name)", "count_over_time()", "quantile_over_time(duration, .5, .95)", "histogram_over_time(duration)",
   "compare({ status = error })", "count() > 1", "avg(duration) > 100ms", "select(span.http.route)"];
@@ -64,12 +65,16 @@ export function QueryBox({ language = TRACEQL, query, period, errorAt, onRun }) 
   const [context, setContext] = useState(null);
   const suggestions = language.useSuggestions(context, period);
   const open = suggestions.length > 0;
-  const look = () => setContext(language.contextOf(input.current.value.slice(0, input.current.selectionStart), input.current.value));
+  const atCaret = () => language.contextOf(input.current.value.slice(0, input.current.selectionStart), input.current.value);
+  const look = () => setContext(atCaret());
   accept.current = (/** @type {string} */ text) => {
     const box = input.current, caret = box.selectionStart;
-    const closing = context.typed.startsWith('"') && box.value[caret] === '"' ? 1 : 0;
-    const [before, after] = language.insertion(text, context.kind);
-    box.setRangeText(before, caret - context.typed.length, caret + closing, "end");
+    const { kind, typed } = atCaret();
+    // The suggestion replaces the whole name or string that the caret is in.
+    const rest = (typed.startsWith('"') ? /^(?:[^"\s,)}]*")?/ : /^[\w.:]*/).exec(box.value.slice(caret))[0];
+    const [before, after] = language.insertion(text, kind);
+    const repeated = /[(=\]]$/.test(before) && box.value[caret + rest.length] === before.at(-1) ? 1 : 0;
+    box.setRangeText(before, caret - typed.length, caret + rest.length + repeated, "end");
     box.setRangeText(after, box.selectionStart, box.selectionStart, "start");
     box.focus();
     combobox.current.clearSelection();
@@ -90,7 +95,8 @@ export function QueryBox({ language = TRACEQL, query, period, errorAt, onRun }) 
   };
   return html`<form class="query" onSubmit=${run}>
     <input id="search" ref=${input} aria-label=${language.name + " query"} placeholder=${language.example} autocomplete="off" autocapitalize="off" spellcheck=${false}
-      onInput=${look} onClick=${look} onBlur=${() => setContext(null)} onKeyDown=${(/** @type {KeyboardEvent} */ event) => event.key === "Escape" && setContext(null)} />
+      onInput=${look} onClick=${look} onKeyUp=${(/** @type {KeyboardEvent} */ event) => open && CARET_KEYS.includes(event.key) && look()}
+      onBlur=${() => setContext(null)} onKeyDown=${(/** @type {KeyboardEvent} */ event) => event.key === "Escape" && setContext(null)} />
     <ul id="suggestions" ref=${list} role="listbox" aria-label="Suggestions" hidden=${!open} onMouseDown=${(/** @type {Event} */ event) => event.preventDefault()}>
       ${suggestions.map(({ text, note }, at) => html`<li key=${text} id=${"suggestion-" + at} role="option" data-text=${text}><code>${text}</code><span class="soft small">${note}</span></li>`)}</ul>
     <button class="main">Run</button>

@@ -6,8 +6,9 @@ import { Card, Empty, Heading, Refusal, Table, number, optional, wrapping } from
 import { go, href, setQuery } from "../route.js";
 import { Term } from "../terms.js";
 import { TimeChart } from "../time-chart.js";
-import { rangeOf, startEnd, zoomTo } from "../time-range.js";
+import { rangeOf, startEnd, useEarlier, zoomTo } from "../time-range.js";
 import { clock, count, duration } from "../words.js";
+import { DeploymentChoices } from "./deployment.js";
 import { Differences } from "./differences.js";
 import { HeatMap, cellsOf, secondsOfPower } from "./heat-map.js";
 import { QueryBox } from "./query-box.js";
@@ -32,8 +33,8 @@ function regionOf(text = "") {
   return start > 0 && end > start && end < 1e10 && high > low && high < 63 ? { start: Math.floor(start), end: Math.ceil(end), low: Math.round(low), high: Math.round(high) } : undefined;
 }
 
-/** @param {Region} region */
-const select = ({ start, end, low, high }) => setQuery({ select: [start, end, low, high].join("_") }, { undoable: true });
+/** @param {Region} region @param {Query} [more] */
+const select = ({ start, end, low, high }, more = {}) => setQuery({ select: [start, end, low, high].join("_"), ...more }, { undoable: true });
 /** @param {Region} region */
 const durationCondition = ({ low, high }) => `duration > ${Math.floor(2 ** low)}ns && duration <= ${2 ** high}ns`;
 /** @param {string} text */
@@ -46,8 +47,9 @@ export default function Explore({ query }) {
   const names = useGet("service-names", { service: query.service });
   const selected = region ? { q: narrow(chartedSpans(text), durationCondition(region)), start: region.start, end: region.end }
     : { q: query.select === "errors" ? narrow(chartedSpans(text), "status = error") : text, ...startEnd(range) };
-  const result = usePages("traceql", { ...selected, limit: PAGE_SIZE }, "traces");
+  const result = usePages("traceql", { ...selected, limit: PAGE_SIZE, slowest: query.sort && true }, "traces");
   const type = result.data?.type ?? (query.select ? "search" : "");
+  const earlier = useEarlier(type === "metrics" ? "traceql" : null, { q: text }, range, result.data);
   const run = (/** @type {string} */ typed) => {
     if ((typed || "{}") !== text) return runQuery(typed);
     setRound(round + 1);
@@ -64,7 +66,7 @@ export default function Explore({ query }) {
       ${query.q ? html`<div><button onClick=${() => runQuery("")}>Clear and use the fields</button></div>` : html`<${Builder} query=${query} names=${names.data} />`}<//>
     <${Outcome} of=${result} />
     ${type === "search" && html`<${Distribution} key=${round} text=${text} range=${range} region=${region} errors=${query.select === "errors"} />`}
-    ${type === "metrics" && html`<${Series} reply=${result.data} range=${range} />`}
+    ${type === "metrics" && html`<${Series} reply=${result.data} earlier=${earlier} range=${range} />`}
     ${type === "compare" && html`<${Card} title="What sets the selection apart"><${Differences} comparison=${result.data.comparison} onFilter=${(/** @type {string} */ condition) => runQuery(`{ ${condition} }`)} /><//>`}
     ${result.data?.type === "search" && (result.items.length ? html`<${Results} matches=${result.items} query=${query} filtered=${text !== "{}"} />`
       : unavailable(result.data.coverage) ?? (names.data?.services.length === 0 ? html`<${GettingStarted} signal="traces" />` : html`<${Empty} title="No matching traces">Remove a condition or choose a longer time range.<//>`))}
@@ -73,15 +75,18 @@ export default function Explore({ query }) {
 
 /** @param {{query: Query, names: any}} props */
 function Builder({ query, names }) {
+  // A selection in the heat map is of the spans that matched before.
+  const field = { query, resets: { select: "" } };
   return html`<form class="filters" id="builder" onSubmit=${(/** @type {Event} */ event) => event.preventDefault()}>
-    <${Choice} label="Service" name="service" query=${query} options=${names?.services} resets=${{ operation: "" }} />
-    <${Choice} label="Operation" name="operation" query=${query} options=${names?.operations} />
-    <${Choice} label="Status" name="status" query=${query} options=${["error"]} />
-    <${Field} label="Min (ms)" name="min" query=${query} type="number" min="0" step="any" />
-    <${Field} label="Max (ms)" name="max" query=${query} type="number" min="0" step="any" />
-    <${Choice} label="Verdict" name="verdict" query=${query} options=${["network", "fault", "application", "unknown"]} />
-    ${query.link && html`<${Choice} label="Link" name="link" query=${query} />`}
-    <${Field} label="Attributes" name="attributes" wide query=${query} placeholder="http.route=/cart and user.id" />
+    <${Choice} label="Service" name="service" query=${query} options=${names?.services} resets=${{ select: "", operation: "" }} />
+    <${Choice} label="Operation" name="operation" ...${field} options=${names?.operations} />
+    <${Choice} label="Status" name="status" ...${field} options=${["error"]} />
+    <${Field} label="Min (ms)" name="min" ...${field} type="number" min="0" step="any" />
+    <${Field} label="Max (ms)" name="max" ...${field} type="number" min="0" step="any" />
+    <${Choice} label="Verdict" name="verdict" ...${field} options=${["network", "fault", "application", "unknown"]} />
+    ${query.link && html`<${Choice} label="Link" name="link" ...${field} />`}
+    <${DeploymentChoices} ...${field} />
+    <${Field} label="Attributes" name="attributes" wide ...${field} placeholder="http.route=/cart and user.id" />
   </form>`;
 }
 
@@ -101,25 +106,26 @@ function Distribution({ text, range, region, errors }) {
   const cells = useMemo(() => (histogram.data ? cellsOf(histogram.data) : []), [histogram.data]);
   // A live range moves on, but this result does not: the gap would look like an outage.
   const charted = useMemo(() => range, [histogram.data]);
-  if (!cells.length) return html`<${Refusal} failure=${histogram.failure} />`;
   const shortcuts = html`<div class="row"><span class="soft small">Explain</span><div class="metrics">
-    <button id="explain-slow" onClick=${() => select(slowest(cells, charted))}>the slowest</button>
+    <button id="explain-slow" onClick=${() => select(slowest(cells, charted), { sort: "duration" })}>the slowest</button>
     <button id="explain-errors" aria-pressed=${String(errors)} onClick=${() => setQuery({ select: "errors" }, { undoable: true })}>the errors</button></div></div>`;
   const what = region ? `${duration(secondsOfPower(region.low))} to ${duration(secondsOfPower(region.high))}, ${clock(region.start * 1000)} to ${clock(region.end * 1000)}` : "failed spans";
   const controls = html`<div class="row">${region && html`<button onClick=${() => zoomTo(region.start, region.end)}>Zoom to this time</button>`}
-    <button onClick=${() => setQuery({ select: "" })}>Clear selection</button></div>`;
-  return html`<${Card} title=${spans === text ? "Duration of matching spans" : "Duration of requests"} aside=${shortcuts}>
+    <button id="clear-selection" onClick=${() => setQuery({ select: "" })}>Clear selection</button></div>`;
+  return html`<${Refusal} failure=${histogram.failure} />${cells.length > 0 && html`<${Card} title=${spans === text ? "Duration of matching spans" : "Duration of requests"} aside=${shortcuts}>
       ${histogram.data.coverage.warnings.map((/** @type {string} */ warning) => html`<p class="partial">◐ ${warning}</p>`)}
-      <${HeatMap} cells=${cells} step=${histogram.data.stepSeconds} range=${charted} selected=${region} onSelect=${select} /><//>
+      <${HeatMap} cells=${cells} step=${histogram.data.stepSeconds} range=${charted} selected=${region} onSelect=${select} /><//>`}
     ${selection && html`<${Card} id="differences" title=${html`What sets the selection apart <span class="soft">${what}</span>`} aside=${controls}><${Outcome} of=${compared} />
       ${compared.data && html`<${Differences} comparison=${compared.data.comparison} onFilter=${(/** @type {string} */ condition) => runQuery(narrow(text, condition))} />`}<//>`}`;
 }
 
-/** @param {{reply: any, range: Range}} props */
-function Series({ reply: { series, stepSeconds, unit }, range }) {
+/** @param {{reply: any, earlier?: any, range: Range}} props */
+function Series({ reply: { series, stepSeconds, unit }, earlier, range }) {
+  const before = new Map(earlier?.series.map((/** @type {any} */ { labels, points }) => [JSON.stringify(labels), points]));
   const lines = series.slice(0, LINES_MAX).map((/** @type {any} */ { labels, points }, /** @type {number} */ at) => ({
     label: labels.map((/** @type {any} */ label) => (label.field === "p" ? "p" + label.text * 100 : label.text)).join(" ") || "all",
-    colour: labels.length === 1 && labels[0].field === "resource.service.name" ? colourOf(labels[0].text) : paletteName(at), rows: points, value: (/** @type {any} */ point) => point.value }));
+    colour: labels.length === 1 && labels[0].field === "resource.service.name" ? colourOf(labels[0].text) : paletteName(at), rows: points, earlier: before.get(JSON.stringify(labels)),
+    value: (/** @type {any} */ point) => point.value }));
   return html`<${Card} id="plot" title=${series.length > LINES_MAX ? `The largest ${LINES_MAX} of ${series.length} series` : count(series.length, "series", "series")}>
     <${TimeChart} title=${unit} range=${range} step=${stepSeconds} lines=${lines} height=${300} format=${unit === "seconds" ? duration : compact} /><//>`;
 }
@@ -129,9 +135,8 @@ function Results({ matches, query, filtered }) {
   const [picked, setPicked] = useState([]);
   const readAt = useMemo(() => Date.now(), [matches[0]]);
   const longest = Math.max(1e-9, ...matches.map(({ summary }) => summary.durationSeconds));
-  const sorted = query.sort ? [...matches].sort((a, b) => b.summary.durationSeconds - a.summary.durationSeconds) : matches;
   const toggle = (/** @type {string} */ id) => setPicked(picked.includes(id) ? picked.filter((/** @type {string} */ other) => other !== id) : [...picked, id].slice(-2));
-  const rows = sorted.map(({ summary: trace, spanSets }) => {
+  const rows = matches.map(({ summary: trace, spanSets }) => {
     const call = trace.networkCall, fault = call && call.cause !== "distance";
     return { key: trace.traceId, cells: [
       html`<input type="checkbox" aria-label=${"Compare trace " + trace.traceId} checked=${picked.includes(trace.traceId)} onChange=${() => toggle(trace.traceId)} />`,
@@ -147,7 +152,7 @@ function Results({ matches, query, filtered }) {
   });
   const controls = html`<div class="row"><button id="compare" disabled=${picked.length < 2} onClick=${() => go("compare", picked)}>Compare ${picked.length < 2 ? "two" : "these two"}</button>
     <div class="metrics"><button aria-pressed=${String(!query.sort)} onClick=${() => setQuery({ sort: "" })}>By time</button>
-      <button aria-pressed=${String(Boolean(query.sort))} onClick=${() => setQuery({ sort: "duration" })}>By duration</button></div></div>`;
-  return html`<${Card} title=${"The newest " + count(matches.length, "trace")} aside=${controls}><${Table} id="traces" label="Traces" rows=${rows}
+      <button id="by-duration" aria-pressed=${String(Boolean(query.sort))} onClick=${() => setQuery({ sort: "duration" })}>By duration</button></div></div>`;
+  return html`<${Card} title=${`The ${query.sort ? "slowest" : "newest"} ${count(matches.length, "trace")}`} aside=${controls}><${Table} id="traces" label="Traces" rows=${rows}
     columns=${[html`<span class="hidden">Compare</span>`, optional("Start"), wrapping("Request"), "Duration", number("Spans", "optional"), optional("Services")]} /><//>`;
 }

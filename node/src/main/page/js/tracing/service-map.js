@@ -9,7 +9,7 @@ import { ArrowTable, EdgeDetails, here, linkToArrow } from "./edge-details.js";
 import { LABEL, layOut } from "./map-layout.js";
 import { buildMap, choose, connectionsOf, failuresOf, isFailing, isStray, latencyOf, matches, rank, rateOf, sumOf } from "./map-model.js";
 import { useNetworkStates } from "./map-network.js";
-import { colourOf, useWidth } from "./shared.js";
+import { Widened, colourOf, useWidth } from "./shared.js";
 
 /** @typedef {import("./map-model.js").Box} Box */
 /** @typedef {import("./map-model.js").Arrow} Arrow */
@@ -61,10 +61,10 @@ function linkToBox({ name, nodes, hosts, figures }) {
 }
 
 /**
- * @param {{graph: any, services: any[], range: import("../time-range.js").Range, query: import("../views.js").Query, filters: object, detailed?: boolean}} props
+ * @param {{graph: any, earlier?: any, services: any[], range: import("../time-range.js").Range, query: import("../views.js").Query, filters: object, detailed?: boolean}} props
  *   `detailed` is for the neighbours of one service, and opens the table of the calls
  */
-export function ServiceMap({ graph, services, range, query, filters, detailed }) {
+export function ServiceMap({ graph, earlier, services, range, query, filters, detailed }) {
   const [frame, pixels] = useWidth();
   const [focus, setFocus] = useState(null);
   const [listed, setListed] = useState(Boolean(detailed));
@@ -100,10 +100,12 @@ export function ServiceMap({ graph, services, range, query, filters, detailed })
     if (fault) scroller.scrollLeft += fault.left + fault.width / 2 - scroller.getBoundingClientRect().left - scroller.clientWidth / 2;
   }, [text, narrow]);
   const selected = [...map.arrows, ...whole.arrows, ...folded.arrows].find(({ from, to }) => from.name === query.caller && to.name === query.callee);
+  const before = useMemo(() => (earlier ? [false, true].flatMap((fold) => buildMap(earlier, [], fold).arrows) : []), [earlier]);
   const omissions = [wanted.length > arrows.length && `The ${arrows.length} failing or busiest of ${ranked.length} dependencies.`,
     others.length > UNCONNECTED_MAX && `${others.length - UNCONNECTED_MAX} more without calls are not drawn.`].filter(Boolean);
   return html`<${Card} title="Service map" aside=${(text || whole.arrows.length > part.arrows || whole.boxes.length > UNCONNECTED_MAX) && html`<${Filter} label="Find a program" query=${query} />`}>
     ${(large || omissions.length > 0) && html`<p class="soft small" id="map-omissions">${omissions.join(" ")} ${large && html`<a href=${here({ map: more ? "" : "all" })}>${more ? "Show fewer" : "Show more"}</a>`}</p>`}
+    <${Widened} coverage=${graph.coverage} />
     ${!boxes.length && html`<p class="soft">Nothing on the map has this name.</p>`}
     <div class="scroll" ref=${frame}><svg id="service-map" class=${plan.downwards ? "downwards" : ""} viewBox=${`0 0 ${layout.width} ${layout.height}`} role="group" aria-label="Service map"
       style=${{ maxWidth: layout.width + "px", minWidth: layout.width * SCALE_MIN + "px" }}>
@@ -116,7 +118,7 @@ export function ServiceMap({ graph, services, range, query, filters, detailed })
     </svg></div>
     <div class="legend"><span>Select an arrow for its charts and errors</span><span><b class="bad">▲</b> At least 1% failed</span><span><b class="warn">◐</b> Affected by an open incident</span>
       ${strays.size > 0 && html`<span>A few calls from unknown clients are only in the table</span>`}<span>Dotted arrow: not measured</span><span>Dashed box: no figures of its own</span></div>
-    ${selected && html`<${EdgeDetails} key=${keyOf(selected)} arrow=${selected} ...${{ networkOf, range, filters }} />`}
+    ${selected && html`<${EdgeDetails} key=${keyOf(selected)} arrow=${selected} before=${before.find((arrow) => keyOf(arrow) === keyOf(selected))?.figures} ...${{ networkOf, range, filters }} />`}
     ${ranked.length > 0 && html`<details open=${listed} onToggle=${(/** @type {any} */ event) => setListed(event.target.open)}>
       <summary>${count(ranked.length, "dependency", "dependencies")} as a table</summary>${listed && html`<${ArrowTable} id="calls" arrows=${ranked} networkOf=${networkOf} />`}</details>`}
   <//>`;

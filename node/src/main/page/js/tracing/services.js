@@ -5,30 +5,27 @@ import { useGet } from "../api.js";
 import { incidentsOf, involvementOf } from "../incidents/involvement.js";
 import { IncidentRow } from "../incidents/summary.js";
 import { Card, Empty, Figures, Heading, Table, Tag, number, optional, wrapping } from "../parts.js";
-import { href, nodeTo } from "../route.js";
+import { deploymentOf, href, nodeTo } from "../route.js";
 import { Term } from "../terms.js";
 import { rangeOf, refreshOf, startEnd, useRanged } from "../time-range.js";
 import { clock, duration, percent } from "../words.js";
 import { Changes, marksOf, useChanges } from "../changes.js";
+import { DeploymentChoices } from "./deployment.js";
 import { Objectives } from "./objectives.js";
 import { SeriesCharts } from "./service-charts.js";
 import { ServiceMap } from "./service-map.js";
-import { Choice, ErrorRate, GettingStarted, Outcome, Service, TraceLink, accuracyMark, rate, sourceOf, unavailable as dataUnavailable, whole } from "./shared.js";
+import { ErrorRate, GettingStarted, Outcome, Service, TraceLink, accuracyMark, rate, sourceOf, unavailable as dataUnavailable, whole } from "./shared.js";
 
 /** @typedef {import("../views.js").Query} Query */
 
-const FILTERS = { environment: "Environment", namespace: "Namespace", version: "Version", zone: "Zone" };
 const HOSTS_NAMED_MAX = 3;
 const INCIDENTS_MAX = 3;
 
-/** @param {Query} query */
-const filtersOf = (query) => Object.fromEntries(Object.keys(FILTERS).map((name) => [name, query[name]]));
+/** @param {{values?: Record<string, string[]>, query: Query}} props */
+const Filters = (props) => html`<div class="filters"><${DeploymentChoices} ...${props} /></div>`;
 
-/** Offers the filters that would change the result. @param {{values?: Record<string, string[]>, query: Query}} props */
-function Filters({ values, query }) {
-  return html`<div class="filters">${Object.entries(FILTERS).filter(([name]) => query[name] || values?.[name + "s"].length > 1)
-    .map(([name, label]) => html`<${Choice} key=${name} label=${label} name=${name} query=${query} options=${values?.[name + "s"]} />`)}</div>`;
-}
+/** Only a selected arrow is compared. @param {Record<string, unknown>} parameters @param {import("../time-range.js").Range} range @param {Query} query */
+const useMap = (parameters, range, query) => useRanged("dependencies", parameters, query.caller ? range : { ...range, offset: 0 });
 
 /** @param {{node: any}} props a ServiceMapNode that is not up */
 const Availability = ({ node }) => html`<${Tag} level=${{ down: "bad", degraded: "warn" }[node.state]}>${node.state}<//>`;
@@ -42,30 +39,30 @@ function Involvement({ name }) {
 /** @param {import("../views.js").ViewProps} props */
 export function Services({ query }) {
   const range = rangeOf(query);
-  const stats = useRanged("services", filtersOf(query), range);
-  const graph = useGet("dependencies", { ...startEnd(range), ...filtersOf(query) }, refreshOf(range));
+  const stats = useRanged("services", deploymentOf(query), range);
+  const graph = useMap(deploymentOf(query), range, query);
   /** @type {any[]} */
   const unavailable = stats.data?.unavailable ?? [], measured = stats.data?.services ?? [];
   const rows = [
     ...unavailable.filter((node) => !measured.some((row) => row.service === node.name)).map((node) => ({ service: node.name, nodes: node.downNodes })),
     ...[...measured].sort((a, b) => b.errors / b.count - a.errors / a.count || b.count - a.count),
   ];
-  const name = (/** @type {any} */ { service, ...row }) => html`<${Service} name=${service} query=${filtersOf(query)} />
+  const name = (/** @type {any} */ { service, ...row }) => html`<${Service} name=${service} />
     ${unavailable.filter((node) => node.name === service).map((node) => html`<${Availability} node=${node} />`)}
     ${range.live && html`<${Involvement} name=${service} />`}
     ${row.measuredBy && html`<div class="soft small">${sourceOf(row)}</div>`}`;
   return html`<${Heading} title="Services"><${Filters} values=${stats.data?.filterValues} query=${query} /><//>
     <${Outcome} of=${graph.failure ? graph : stats} />
-    ${stats.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} services=${measured} range=${range} query=${query} filters=${filtersOf(query)} />`}
+    ${stats.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} earlier=${graph.earlier} services=${measured} range=${range} query=${query} filters=${deploymentOf(query)} />`}
     ${stats.data && (rows.length ? html`<${StatsTable} heading="Service" rows=${rows} earlier=${stats.earlier?.services} name=${name} />` : dataUnavailable(stats.data.coverage) ?? html`<${GettingStarted} signal="requests in this time range" />`)}`;
 }
 
 /** @param {import("../views.js").ViewProps} props */
 export function ServicePage({ args: [service], query }) {
-  const range = rangeOf(query), scope = { ...startEnd(range), ...filtersOf(query) };
-  const stats = useRanged("services", { ...filtersOf(query), service }, range);
+  const range = rangeOf(query), scope = { ...startEnd(range), ...deploymentOf(query) };
+  const stats = useRanged("services", { ...deploymentOf(query), service }, range);
   const all = useGet("services", scope, refreshOf(range));
-  const graph = useGet("dependencies", { ...scope, service }, refreshOf(range));
+  const graph = useMap({ ...deploymentOf(query), service }, range, query);
   const changes = useChanges({ service }, range);
   const total = stats.data?.services[0], before = stats.earlier?.services[0];
   const node = graph.data?.nodes.find((/** @type {any} */ one) => one.name === service);
@@ -88,7 +85,7 @@ export function ServicePage({ args: [service], query }) {
         ...["p50", "p95", "p99"].map((name) => figure(html`<${Term} name=${name} />`, (row) => duration(row.untimed ? undefined : row[name + "Seconds"])))]} />
       <${Card}><${SeriesCharts} result=${stats} range=${range} marks=${marksOf(changes)} /><//><${Changes} changes=${changes} />
       <${StatsTable} heading="Operation" rows=${stats.data.operations} earlier=${stats.earlier?.operations} name=${operation} />`}
-    ${all.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} services=${all.data.services} range=${range} query=${query} filters=${filtersOf(query)} detailed />`}`;
+    ${all.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} earlier=${graph.earlier} services=${all.data.services} range=${range} query=${query} filters=${deploymentOf(query)} detailed />`}`;
 }
 
 /** @param {{names: string[]}} props */

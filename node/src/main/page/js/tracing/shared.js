@@ -4,7 +4,7 @@ import { html, useEffect, useRef, useState } from "../ui.js";
 import { get, useGet } from "../api.js";
 import { Empty, Refusal } from "../parts.js";
 import { href, setQuery } from "../route.js";
-import { count, percent } from "../words.js";
+import { clock, count, percent } from "../words.js";
 
 /** @typedef {Record<string, string>} Query */
 /** @typedef {{args: string[], query: Query}} ViewProps */
@@ -18,18 +18,18 @@ export const FAILING_RATIO = 0.01;
 /** A drop-down bound to one URL parameter. @param {{label: string, name: string, query: Query, options?: string[], resets?: Query}} properties */
 export function Choice({ label, name, query, options = [], resets = {} }) {
   const value = query[name] || "";
-  return html`<label>${label}<select name=${name} value=${value} onChange=${(/** @type {any} */ event) => setQuery({ ...resets, [name]: event.target.value })}>
+  return html`<label>${label}<select name=${name} value=${value} onChange=${(/** @type {any} */ event) => setQuery({ ...resets, [name]: event.target.value }, { undoable: true })}>
     ${[...new Set(["", ...options, value])].map((option) => html`<option key=${option} value=${option}>${option || "Any"}</option>`)}
   </select></label>`;
 }
 
-/** A text field bound to one URL parameter, applied on Enter or blur. @param {{label: string, name: string, query: Query, wide?: boolean}} properties */
-export function Field({ label, name, query, wide, ...input }) {
+/** A text field bound to one URL parameter, applied on Enter or blur. @param {{label: string, name: string, query: Query, wide?: boolean, resets?: Query}} properties */
+export function Field({ label, name, query, wide, resets, ...input }) {
   const [text, setText] = useState(query[name] || "");
   useEffect(() => setText(query[name] || ""), [query[name]]);
   return html`<label class=${wide ? "wide" : ""}>${label}<input name=${name} value=${text} ...${input}
     onInput=${(/** @type {any} */ event) => setText(event.target.value)}
-    onChange=${(/** @type {any} */ event) => setQuery({ [name]: event.target.value.trim() })} /></label>`;
+    onChange=${(/** @type {any} */ event) => setQuery({ ...resets, [name]: event.target.value.trim() }, { undoable: true })} /></label>`;
 }
 
 /**
@@ -43,20 +43,30 @@ export function unavailable({ missing }, hosts) {
   return html`<${Empty} title=${`Data unavailable: ${named.join(", ")}${silent.length > named.length ? " and others" : ""}`}>Each host keeps its own telemetry, and the other hosts have nothing that matches.<//>`;
 }
 
+/** @type {Record<string, string>} */
+const WIDENED_SOURCES = { requests: "Requests", packets: "Calls that only packets show" };
+
+/** Names the period of figures that do not cover exactly the time range. @param {{coverage?: any}} properties */
+export function Widened({ coverage }) {
+  return (coverage?.widened ?? []).map((/** @type {any} */ { source, start, end }) => html`<p class="soft small widened" key=${source}>
+    ${WIDENED_SOURCES[source]} are counted from ${clock(start)} to ${clock(end)}, because their totals cannot be split.</p>`);
+}
+
 /** Shows a request's failure, its progress, or what its result is missing. @param {{of: {data: any, failure: any, loading: boolean}}} properties */
 export function Outcome({ of: { data, failure, loading } }) {
   if (failure) return html`<${Refusal} failure=${failure} />`;
   if (!data) return loading ? html`<p class="soft" role="status">Loading…</p>` : null;
   const { asked, missing, warnings } = data.coverage;
-  if (!missing.length && !warnings.length) return null;
-  return html`<div class="partial" role="status">
+  const widened = html`<${Widened} coverage=${data.coverage} />`;
+  if (!missing.length && !warnings.length) return widened;
+  return html`${widened}<div class="partial" role="status">
     ${missing.length > 0 && html`<p>◐ <b>Partial result.</b> ${missing.length} of ${count(asked, "host")} did not answer:${" "}
       ${missing.slice(0, MISSING_NAMED_MAX).map((/** @type {any} */ one) => `${one.node} (${one.reason})`).join(", ")}${missing.length > MISSING_NAMED_MAX && " and others"}</p>`}
     ${warnings.map((/** @type {string} */ warning) => html`<p key=${warning}>◐ ${warning}</p>`)}
   </div>`;
 }
 
-/** Reads a paged route; `more` appends the next page. @param {string} path @param {Record<string, unknown>} parameters @param {string} field */
+/** Reads a paged route; `more` appends the next page. The entry in the browser's history keeps their number, for Back. @param {string} path @param {Record<string, unknown>} parameters @param {string} field */
 export function usePages(path, parameters, field) {
   const first = useGet(path, parameters);
   const [state, setState] = useState({});
@@ -64,12 +74,16 @@ export function usePages(path, parameters, field) {
   const all = first.data ? [first.data, ...pages] : [];
   const token = all.at(-1)?.nextPageToken;
   const more = () => {
+    history.replaceState({ pages: Math.max(history.state?.pages ?? 0, pages.length + 1) }, "");
     setState({ after: first.data, pages, busy: true });
     get(path, { ...parameters, page_token: token }, 30).then(
       (page) => setState({ after: first.data, pages: [...pages, page] }),
       (refused) => setState({ after: first.data, pages, failure: refused }),
     );
   };
+  useEffect(() => {
+    if (token && !busy && !failure && pages.length < history.state?.pages) more();
+  }, [token]);
   return {
     ...first,
     data: all.find((page) => page.coverage.missing.length) ?? all.at(-1),
@@ -89,6 +103,15 @@ export function useWidth() {
     return () => observer.disconnect();
   }, []);
   return [ref, width];
+}
+
+/** A ref whose element is scrolled into view when it appears, and whenever `shown` changes. @param {unknown} [shown] */
+export function useInView(shown) {
+  const ref = useRef();
+  useEffect(() => {
+    ref.current?.scrollIntoView({ block: "nearest" });
+  }, [shown]);
+  return ref;
 }
 
 /** @param {number} index */
@@ -127,8 +150,8 @@ export function Attributes({ title, values }) {
 /** @param {number | string} value */
 export const whole = (value) => Number(value).toLocaleString("en-US");
 
-/** @param {number} value */
-export const compact = (value) => value.toLocaleString("en-US", { notation: "compact", maximumSignificantDigits: 3 });
+/** Billions are "G", because "B" reads as bytes. @param {number} value */
+export const compact = (value) => value.toLocaleString("en-US", { notation: "compact", maximumSignificantDigits: 3 }).replace("B", "G");
 
 /** @param {number} perSecond */
 export const rate = (perSecond) => (perSecond >= 0.1 || perSecond === 0 ? compact(perSecond) + "/s" : compact(perSecond * 60) + "/min");

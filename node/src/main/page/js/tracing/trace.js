@@ -6,8 +6,10 @@ import { href, linkTo, nodeTo, setQuery } from "../route.js";
 import { Facts } from "../parts.js";
 import { clock, count, duration, percent } from "../words.js";
 import { LogLines } from "./log-lines.js";
-import { Attributes, Outcome, Service, TraceLink, criticalSeconds, failureOf, faultyLink, faultySpan, slowestSpan, spanKey } from "./shared.js";
+import { Attributes, Outcome, Service, TraceLink, criticalSeconds, failureOf, faultyLink, faultySpan, slowestSpan, spanKey, useInView } from "./shared.js";
 import { Waterfall } from "./waterfall.js";
+
+const LOGS_MARGIN_SECONDS = 60;
 
 /** @param {import("./shared.js").ViewProps} properties */
 export default function Trace({ args, query }) {
@@ -42,11 +44,17 @@ export default function Trace({ args, query }) {
           <button onClick=${() => setQuery({ raw: query.raw ? "" : "true" })}>${query.raw ? "Correct clock skew" : "Show recorded times"}</button></p>`}
         ${unmeasured.length > 0 && html`<p class="soft small">No clock measurement for ${unmeasured.map((one) => one.node).join(", ")}: times are shown as recorded.</p>`}
         <${LinkedTraces} id=${summary.traceId} />
-        ${logs.length > 0 && html`<section class="card"><h2>Logs</h2><${LogLines} logs=${logs} /></section>`}
+        ${logs.length > 0 && html`<section class="card"><div class="row apart"><h2>Logs</h2><a id="trace-logs" href=${logsTo(summary, logs)}>Search these logs</a></div><${LogLines} logs=${logs} /></section>`}
       </div>
       ${selected >= 0 && html`<${SpanDetails} span=${spans[selected]} trace=${result.data} />`}
     </div>
   </div>`;
+}
+
+/** The range is that of the trace's lines, which may lie outside the current one. @param {any} summary @param {any[]} logs oldest first */
+function logsTo({ traceId }, logs) {
+  const [first, last] = [logs[0], logs.at(-1)].map((log) => Math.floor(Date.parse(log.time) / 1000));
+  return href("logs", [], { trace: traceId, range: "", start: first - LOGS_MARGIN_SECONDS, end: last + LOGS_MARGIN_SECONDS });
 }
 
 /** @param {any} one */
@@ -89,7 +97,8 @@ function SpanDetails({ span, trace }) {
   const resource = trace.resources[span.resource];
   const logs = trace.logs.filter((/** @type {any} */ log) => log.spanId === span.spanId);
   const critical = criticalSeconds(span);
-  return html`<section class="card stack" id="span-details" tabindex="0" aria-label="Span details">
+  const panel = useInView(spanKey(span));
+  return html`<section class="card stack" id="span-details" ref=${panel} tabindex="0" aria-label="Span details">
     <div class="row apart"><h2 class="wrap">${span.operation || "(unnamed)"}</h2><button aria-label="Close details" onClick=${() => setQuery({ span: "" })}>✕</button></div>
     ${span.error && html`<p class="refused wrap">▲ ${failureOf(span) || "Error"}</p>`}
     ${span.call && html`<div class=${"attribution is-" + span.call.verdict}><${Attribution} call=${span.call} /></div>`}

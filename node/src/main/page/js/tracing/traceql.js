@@ -1,8 +1,17 @@
 // @ts-check
 // Writes TraceQL: from the builder's fields, and by narrowing a query. Pure.
 
+/** The resource attributes behind each filter by deployment. */
+const DEPLOYMENT = {
+  environment: ["deployment.environment.name", "deployment.environment"], namespace: ["service.namespace", "k8s.namespace.name"],
+  version: ["service.version"], zone: ["cloud.availability_zone"],
+};
+
+/** For each filter that is set, the attributes of which one must have its value. @param {Record<string, string>} query */
+export const deploymentTerms = (query) => Object.entries(DEPLOYMENT).filter(([name]) => query[name]).map(([name, keys]) => ({ keys, value: query[name] }));
+
 /** The builder's URL parameters, which are also those of earlier releases' search. */
-export const BUILDER_KEYS = ["service", "operation", "attributes", "min", "max", "status", "verdict", "link"];
+export const BUILDER_KEYS = ["service", "operation", "attributes", "min", "max", "status", "verdict", "link", ...Object.keys(DEPLOYMENT)];
 
 const STRING = /"(?:[^"\\]|\\.)*"|`[^`]*`/g;
 const CONDITION = /^([^\s=!<>]+)\s*(?:(=~|!~|!=|>=|<=|=|>|<)\s*(.*))?$/;
@@ -24,12 +33,13 @@ function attributeCondition(term) {
 }
 
 /** @param {Record<string, string>} fields */
-export function build({ service, operation, attributes = "", min, max, status, verdict, link }) {
+export function build({ service, operation, attributes = "", min, max, status, verdict, link, ...others }) {
   const [from, to] = link?.split(",") ?? [];
   const terms = attributes.split(/\s+and\s+(?=(?:[^"]*"[^"]*")*[^"]*$)/).map((term) => term.trim()).filter(Boolean);
   const conditions = [
     service && "resource.service.name = " + quote(service),
     operation && "name = " + quote(operation),
+    ...deploymentTerms(others).map(({ keys, value }) => `(${keys.map((key) => `resource.${key} = ${quote(value)}`).join(" || ")})`),
     ...terms.map(attributeCondition),
     Number(min) > 0 && `duration >= ${Number(min)}ms`,
     Number(max) > 0 && `duration <= ${Number(max)}ms`,

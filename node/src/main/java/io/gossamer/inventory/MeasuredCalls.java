@@ -1,5 +1,7 @@
 package io.gossamer.inventory;
 
+import io.gossamer.proto.QueryCoverage;
+import java.util.Optional;
 import io.gossamer.proto.DependencyHistoryReply;
 import io.gossamer.proto.ServiceDependency;
 import java.util.Collection;
@@ -23,6 +25,9 @@ public interface MeasuredCalls {
 
     /** Asks the nodes for these pairs' calls over time. Blocks. */
     DependencyHistoryReply.Builder history(Collection<Pair> pairs);
+
+    /** The period that the figures cover, if it is wider than the range. */
+    Optional<QueryCoverage.Widened> widened();
 
     /** Sentences about what the figures lack, except that these nodes did not answer. */
     List<String> warnings(Collection<String> knownMissing);

@@ -250,12 +250,13 @@ class PageIT extends ClusterTest {
             Await.until(
                     "the chart to have points", 90, () -> number(browser.attribute("#history", "data-points")) >= 2);
             Await.until(
-                    "three charts",
+                    "four charts",
                     30,
                     () -> number(String.valueOf(browser.script(
                                     "return document.querySelectorAll('#history .uplot canvas').length")))
-                            == 3);
-            assertThat(browser.text("main")).contains("n1 → n3", "n3 → n1", "RTT p50");
+                            == 4);
+            assertThat(browser.text("main")).contains("n1 ⇄ n3", "n3 ⇄ n1", "RTT p50");
+            assertThat(browser.text("#one-way")).contains("n1 → n3", "n3 → n1", "Delay");
             browser.screenshot(PICTURES.resolve("link-light.png"));
             oneTimeRangeIsSharedAndKeptInTheUrl(browser);
 

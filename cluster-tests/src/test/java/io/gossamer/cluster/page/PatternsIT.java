@@ -130,7 +130,7 @@ class PatternsIT {
                         down("n3", "n6")))
                 .as("a block")
                 .singleElement()
-                .isEqualTo("bad zone eu-1 → zone eu-2: down (9 links)");
+                .isEqualTo("bad zone eu-1 ⇄ zone eu-2: down (9 links)");
     }
 
     @Test
@@ -192,13 +192,13 @@ class PatternsIT {
 
         assertThat(sentences(loses("n1", "n4", "back")))
                 .singleElement(STRING)
-                .matches("warn n1 → n4: 18% loss since [0-9: -]+, all on the return path");
+                .matches("warn n1 ⇄ n4: 18% loss since [0-9: -]+, all on the return path");
     }
 
     @Test
     void aWindowWithTooFewProbesForALossRatioIsStillCalledLossy() {
         assertThat(sentences(link("n1", "n2", DEGRADED, Map.of("sent", 9, "received", 6))))
-                .containsExactly("warn n1 → n2: 33% loss");
+                .containsExactly("warn n1 ⇄ n2: 33% loss");
     }
 
     @Test
@@ -217,6 +217,6 @@ class PatternsIT {
         assertThat(sentences(down("n1", "n2"), down("n2", "n3"), down("n4", "n5"), down("n6", "n4"), down("n3", "n6")))
                 .hasSize(4)
                 .contains("more 2")
-                .contains("bad n1 → n2: down");
+                .contains("bad n1 ⇄ n2: down");
     }
 }

@@ -1,5 +1,6 @@
 package io.gossamer.calls.query;
 
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.calls.CallsModule;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
@@ -126,11 +127,17 @@ public final class CallQueryModule implements NodeModule {
                 .thenApply(ServerRows::new);
         return (reply, logWriters) -> {
             ServerRows servers = asked.join();
-            return servers.isEmpty()
-                    ? reply
-                    : service.isEmpty()
+            if (servers.isEmpty()) {
+                return reply;
+            }
+            ServiceStatsReply.Builder all = (service.isEmpty()
                             ? addToList(servers, reply, logWriters)
-                            : servers.addToService(reply, service, stepMillis);
+                            : servers.addToService(reply, service, stepMillis))
+                    .toBuilder();
+            if (all.getServicesCount() > reply.getServicesCount()) {
+                widened(range).ifPresent(all.getCoverageBuilder()::addWidened);
+            }
+            return all.build();
         };
     }
 
@@ -144,7 +151,13 @@ public final class CallQueryModule implements NodeModule {
                 .build();
         return ask(over(range).build())
                 .thenCompose(replies -> readers.submit(() ->
-                        new MapCalls(replies, stepped, request -> ask(request).join())));
+                        new MapCalls(replies, stepped, widened(range), request -> ask(request).join())));
+    }
+
+    private Optional<QueryCoverage.Widened> widened(TimeRange range) {
+        long now = context.clock().wallMillis();
+        return range.reportWidened(
+                "packets", range.widenedTo(calls.stepMillis(range.startMillis(), now) * 1_000_000), now * 1_000_000);
     }
 
     private ServiceStatsReply addToList(

@@ -1,5 +1,7 @@
 package io.gossamer.calls.query;
 
+import io.gossamer.proto.QueryCoverage;
+import java.util.Optional;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.inventory.MeasuredCalls;
 import io.gossamer.mirror.HostQuery;
@@ -31,6 +33,7 @@ final class MapCalls implements MeasuredCalls {
 
     private final HostQuery.Replies<LocalCallsReply> replies;
     private final LocalCallsRequest stepped;
+    private final Optional<QueryCoverage.Widened> widened;
     private final Function<LocalCallsRequest, HostQuery.Replies<LocalCallsReply>> ask;
     private final Map<Pair, List<Part>> parts = new HashMap<>();
     private final Map<String, Double> observedSeconds = new HashMap<>();
@@ -43,9 +46,11 @@ final class MapCalls implements MeasuredCalls {
     MapCalls(
             HostQuery.Replies<LocalCallsReply> replies,
             LocalCallsRequest stepped,
+            Optional<QueryCoverage.Widened> widened,
             Function<LocalCallsRequest, HostQuery.Replies<LocalCallsReply>> ask) {
         this.replies = replies;
         this.stepped = stepped;
+        this.widened = widened;
         this.ask = ask;
         replies.replies()
                 .forEach(node -> node.getStepsList()
@@ -195,6 +200,11 @@ final class MapCalls implements MeasuredCalls {
                         .setOperation(error.getOperation())
                         .setCount(error.getCount()));
         return reply;
+    }
+
+    @Override
+    public Optional<QueryCoverage.Widened> widened() {
+        return widened;
     }
 
     @Override

@@ -92,7 +92,7 @@ final class NodeCalls implements MultiCollector {
         LocalCallsReply.Builder reply = LocalCallsReply.newBuilder()
                 .setNode(node)
                 .setPresent(request.getToMillis() >= now - CallLimits.STALE_MILLIS);
-        RecentCalls recent = request.getFromMillis() >= fine.firstMillis(now) ? fine : minutes;
+        RecentCalls recent = stepMillis(request.getFromMillis(), now) == CallLimits.FINE_STEP_MILLIS ? fine : minutes;
         synchronized (this) {
             recent.addTo(selection, now);
             reply.setObserving(isObserving(now));
@@ -112,6 +112,11 @@ final class NodeCalls implements MultiCollector {
         }
         selection.addTo(reply, mask);
         return reply.build();
+    }
+
+    /** The length of the totals that answer for a range with this start. */
+    long stepMillis(long fromMillis, long nowMillis) {
+        return fromMillis >= fine.firstMillis(nowMillis) ? CallLimits.FINE_STEP_MILLIS : CallLimits.STEP_MILLIS;
     }
 
     private void addState(Selection selection) {

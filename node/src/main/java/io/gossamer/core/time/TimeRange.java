@@ -1,5 +1,8 @@
 package io.gossamer.core.time;
 
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.QueryCoverage;
+import java.util.Optional;
 import com.google.protobuf.Timestamp;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.ShardRequest;
@@ -84,6 +87,23 @@ public record TimeRange(long fromNanos, long toNanos) {
     /** Exclusive. */
     public long endMinute() {
         return (toNanos + MINUTE_NANOS - 1) / MINUTE_NANOS;
+    }
+
+    /** The whole steps that this range touches. Steps are aligned to the Unix epoch. */
+    public TimeRange widenedTo(long stepNanos) {
+        return new TimeRange(fromNanos / stepNanos * stepNanos, Math.ceilDiv(toNanos, stepNanos) * stepNanos);
+    }
+
+    /** How a reply says that a source was counted over {@code wider} instead. Empty if the two differ only in the future. */
+    public Optional<QueryCoverage.Widened> reportWidened(String source, TimeRange wider, long nowNanos) {
+        long end = Math.min(wider.toNanos, nowNanos);
+        return wider.fromNanos >= fromNanos && end <= toNanos
+                ? Optional.empty()
+                : Optional.of(QueryCoverage.Widened.newBuilder()
+                        .setSource(source)
+                        .setStart(Timestamps.fromNanos(wider.fromNanos))
+                        .setEnd(Timestamps.fromNanos(end))
+                        .build());
     }
 
     public boolean contains(long nanos) {

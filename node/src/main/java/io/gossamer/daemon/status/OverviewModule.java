@@ -1,5 +1,6 @@
 package io.gossamer.daemon.status;
 
+import io.gossamer.model.RaftView;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.module.NodeContext;
@@ -38,6 +39,7 @@ public final class OverviewModule implements NodeModule {
     private final TargetsModule targets;
     private final AlertingModule alerting;
     private final DiagnosisModule diagnosis;
+    private volatile boolean caughtUp;
 
     public OverviewModule(
             NodeContext context,
@@ -74,6 +76,7 @@ public final class OverviewModule implements NodeModule {
     private OverviewReply overview(Registry registry) {
         Optional<Links> counted = links.get(COUNT_WAIT, COUNT_AGE_MAX);
         Links known = counted.orElseGet(() -> new Links(new LinkTotals(LinkCounts.getDefaultInstance(), 0), List.of()));
+        boolean catchingUp = !hasCaughtUp();
         StatusReply own = status.localStatus(registry, known.totals());
         List<Alert> alerts = own.getAlertsPending() == 0
                 ? List.of()
@@ -88,7 +91,17 @@ public final class OverviewModule implements NodeModule {
                         known.worst())
                 .toBuilder()
                 .setCountingLinks(counted.isEmpty())
+                .setCatchingUp(catchingUp)
                 .build();
+    }
+
+    /** The alerts are replicated state, which a node that has just started has yet to replay or receive. */
+    private boolean hasCaughtUp() {
+        RaftView raft = replication.consensus().view();
+        if (raft.leader().isPresent() && raft.role() != RaftView.Role.CANDIDATE && raft.appliedIndex() >= raft.commitIndex()) {
+            caughtUp = true;
+        }
+        return caughtUp;
     }
 
     private void nameWorst(StatusReply.Builder reply) {

@@ -29,6 +29,11 @@ public final class HostFindings {
 
     /** @param samples oldest first */
     public static List<HostFinding> of(String node, List<HostSample> samples, List<HostSample> baseline) {
+        return of(node, samples, baseline, false);
+    }
+
+    /** @param lasting also report a severe shortage that the baseline had too; it explains no change, but the host still suffers */
+    static List<HostFinding> of(String node, List<HostSample> samples, List<HostSample> baseline, boolean lasting) {
         List<HostFinding> findings = new ArrayList<>();
         for (Shortage shortage : Shortage.values()) {
             List<Map<String, Double>> usual =
@@ -36,7 +41,7 @@ public final class HostFindings {
             highValues(shortage, samples).forEach((subject, points) -> {
                 OptionalDouble normal = median(usual, subject);
                 double threshold = threshold(shortage, normal.orElse(0));
-                points.removeIf(point -> point.value() < threshold);
+                points.removeIf(point -> point.value() < threshold && !(lasting && point.value() >= shortage.severe / 2));
                 if (!points.isEmpty()) {
                     findings.add(finding(node, shortage, subject, points, normal, samples.size()));
                 }

@@ -48,6 +48,7 @@ final class HostSamples {
         share(rise.apply(Name.IO_STALLED_MICROS), micros).ifPresent(sample::setIoPressure);
         share(after.get(Name.MEMORY_AVAILABLE_KIB), after.get(Name.MEMORY_TOTAL_KIB))
                 .ifPresent(available -> sample.setMemoryUsed(1 - available));
+        after.get(Name.MEMORY_TOTAL_KIB).ifPresent(total -> sample.setMemoryBytes(total * 1024));
         share(after.get(Name.CONNTRACK_ENTRIES), after.get(Name.CONNTRACK_LIMIT))
                 .ifPresent(sample::setConntrackUsed);
         rise.apply(Name.OOM_KILLS).ifPresent(sample::setOomKills);
@@ -201,9 +202,13 @@ final class HostSamples {
                         .setSegments(x.getSegments() + y.getSegments())
                         .setRetransmits(x.getRetransmits() + y.getRetransmits())
                         .build());
+        HostSample newer = startMillis(a) > startMillis(b) ? a : b;
+        if (newer.hasMemoryBytes()) {
+            merged.setMemoryBytes(newer.getMemoryBytes());
+        }
         return merged.setSeconds(seconds)
                 .clearMounts()
-                .addAllMounts((startMillis(a) > startMillis(b) ? a : b).getMountsList())
+                .addAllMounts(newer.getMountsList())
                 .clearDisks()
                 .addAllDisks(slowest(disks))
                 .clearCgroups()

@@ -75,7 +75,8 @@ final class HostService implements HostEvidence {
             return findings(
                     request.getNodesList(),
                     range,
-                    TimeRange.parse(request.getBaselineSince(), baselineEnd, DEFAULT_BASELINE, now));
+                    TimeRange.parse(request.getBaselineSince(), baselineEnd, DEFAULT_BASELINE, now),
+                    request.getLasting() || (request.getBaselineSince() + request.getBaselineUntil()).isEmpty());
         });
     }
 
@@ -104,7 +105,7 @@ final class HostService implements HostEvidence {
                 .addAllFindings(HostFindings.of(
                         copy.origin().getName(),
                         HostSampleFeed.samples(copy, range, step(range, STEPS_MAX)),
-                        HostSampleFeed.samples(copy, baseline, HostLog.PERIOD_MILLIS)))
+                        HostSampleFeed.samples(copy, baseline, HostLog.PERIOD_MILLIS), true))
                 .build();
     }
 
@@ -126,7 +127,7 @@ final class HostService implements HostEvidence {
                             .setNode(node)
                             .setStepSeconds((int) (step / 1000))
                             .addAllSamples(log.read(range, step))
-                            .addAllFindings(localFindings(range, baseline))
+                            .addAllFindings(localReply(range, baseline, true).getFindingsList())
                             .build())
                     .thenCompose(own -> withPredecessor(own, request, range));
         }
@@ -179,6 +180,11 @@ final class HostService implements HostEvidence {
     @Override
     public CompletableFuture<HostFindingsReply> findings(
             Collection<String> nodes, TimeRange range, TimeRange baseline) {
+        return findings(nodes, range, baseline, false);
+    }
+
+    private CompletableFuture<HostFindingsReply> findings(
+            Collection<String> nodes, TimeRange range, TimeRange baseline, boolean lasting) {
         HostFindingsReply.Builder reply = HostFindingsReply.newBuilder();
         Set<NodeRef> wanted = new LinkedHashSet<>();
         if (nodes.isEmpty()) {
@@ -193,7 +199,7 @@ final class HostService implements HostEvidence {
                                     unreached(NodeRef.newBuilder().setName(name).build(), "it is not a member")));
         }
         CompletableFuture<HostFindingsReply> own = wanted.removeIf(members::isSelf)
-                ? read(() -> localReply(range, baseline))
+                ? read(() -> localReply(range, baseline, lasting))
                         .exceptionally(failure -> HostFindingsReply.newBuilder()
                                 .addUnreached(fanout.unreached(self(), failure))
                                 .build())
@@ -207,7 +213,7 @@ final class HostService implements HostEvidence {
                 .setSince(range.since())
                 .setUntil(range.until())
                 .setBaselineSince(baseline.since())
-                .setBaselineUntil(baseline.until())
+                .setBaselineUntil(baseline.until()).setLasting(lasting)
                 .build();
         return fanout.each(
                         peers,
@@ -227,19 +233,19 @@ final class HostService implements HostEvidence {
                 });
     }
 
-    private HostFindingsReply localReply(TimeRange range, TimeRange baseline) throws StorageException {
+    private HostFindingsReply localReply(TimeRange range, TimeRange baseline, boolean lasting) throws StorageException {
         List<HostSample> samples = localSamples(range);
         HostFindingsReply.Builder reply = HostFindingsReply.newBuilder();
         return samples.isEmpty()
                 ? reply.addUnreached(unreached(self(), "it has no samples for this range"))
                         .build()
-                : reply.addAllFindings(HostFindings.of(self().getName(), samples, localSamples(baseline)))
+                : reply.addAllFindings(HostFindings.of(self().getName(), samples, localSamples(baseline), lasting))
                         .build();
     }
 
     @Override
     public List<HostFinding> localFindings(TimeRange range, TimeRange baseline) throws StorageException {
-        return localReply(range, baseline).getFindingsList();
+        return localReply(range, baseline, false).getFindingsList();
     }
 
     @Override

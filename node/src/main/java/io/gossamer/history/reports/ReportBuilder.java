@@ -1,5 +1,8 @@
 package io.gossamer.history.reports;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Set;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.control.AlertTexts;
 import io.gossamer.control.Quotations;
@@ -195,7 +198,6 @@ public final class ReportBuilder {
                 .setResult(result);
     }
 
-    /** Inhibited alerts are symptoms of another incident and are not counted. */
     private void addIncidents() {
         PriorityQueue<PastIncident> longest = new PriorityQueue<>(
                 Comparator.comparingLong((PastIncident incident) -> Figures.seconds(incident, report.getEnd())));
@@ -208,18 +210,29 @@ public final class ReportBuilder {
             }
         });
         report.addAllIncidents(longest.stream()
-                .sorted(Comparator.comparing(PastIncident::getFiringAt, Timestamps.comparator()))
+                .sorted(Comparator.comparing(Figures::start, Timestamps.comparator()))
                 .toList());
         forEachIncident(
                 range.previous(), incident -> report.setPreviousIncidentCount(report.getPreviousIncidentCount() + 1));
     }
 
+    /** Passes the alerts that lead an incident. One that is inhibited, or whose cause has fired, is a symptom of another. */
     private void forEachIncident(TimeRange period, Consumer<PastIncident> visitor) {
-        new MeshTimeline(nodes)
-                .forEachIncidentPage(
-                        period,
-                        page -> page.getIncidentsList().stream()
-                                .filter(incident -> !incident.getInhibited())
-                                .forEach(visitor));
+        Set<String> fired = new HashSet<>();
+        List<PastIncident> caused = new ArrayList<>();
+        new MeshTimeline(nodes).forEachIncidentPage(period, page -> {
+            for (PastIncident alert : page.getIncidentsList()) {
+                fired.add(alert.getId());
+                if (alert.getInhibited()) {
+                    continue;
+                }
+                if (alert.getCauseId().isEmpty()) {
+                    visitor.accept(alert);
+                } else {
+                    caused.add(alert);
+                }
+            }
+        });
+        caused.stream().filter(alert -> !fired.contains(alert.getCauseId())).forEach(visitor);
     }
 }

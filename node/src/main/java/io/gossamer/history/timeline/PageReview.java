@@ -50,6 +50,10 @@ public final class PageReview {
             listed.setSetting(setting(alert.getRule(), alert.getLabelsMap()))
                     .setNotified(alert.getNotificationsList().stream()
                             .anyMatch(each -> !each.getReceiver().equals(LogNotifier.NAME) && each.hasSentAt()));
+            Stream.of(alert.getPendingAt(), incident.getCause().getOnset())
+                    .filter(time -> time.getSeconds() > 0)
+                    .min(Timestamps.comparator())
+                    .ifPresent(listed::setOnset);
             if (alert.containsLabels("service")) {
                 String scope = Stream.of("environment", "namespace")
                         .filter(alert::containsLabels)

@@ -1,5 +1,7 @@
 package io.gossamer.network.links;
 
+import java.util.Locale;
+import io.gossamer.model.DelayRise;
 import io.gossamer.aggregate.link.WilsonInterval;
 import io.gossamer.linkstate.BandScale;
 import io.gossamer.linkstate.LinkRow;
@@ -28,6 +30,9 @@ public final class LinkMeasuresWords {
             measures.setRttMinSeconds(rtt.min() / NANOS)
                     .setRttP50Seconds(rtt.p50() / NANOS)
                     .setRttMaxSeconds(rtt.max() / NANOS);
+            if (summary.kernelStamps()) {
+                putOneWay(summary, rtt.p50(), measures);
+            }
             rtt.p90().ifPresent(p90 -> measures.setRttP90Seconds(p90 / NANOS));
             rtt.p99().ifPresent(p99 -> measures.setRttP99Seconds(p99 / NANOS));
         });
@@ -41,8 +46,22 @@ public final class LinkMeasuresWords {
                         .setWhole(mtu.whole())
                         .setBlackHole(mtu.isBlackHole())));
         summary.traits().classes().forEach(each -> measures.addClasses(said(each)));
+        if (summary.traits().rise() != DelayRise.UNKNOWN) {
+            measures.setSlower(summary.traits().rise().name().toLowerCase(Locale.ROOT));
+        }
         LinkDetailWords.of(summary).ifPresent(measures::setDetail);
         return measures.build();
+    }
+
+    /** If only one way became slower, the other still takes half of the usual round trip. */
+    private static void putOneWay(LinkSummary summary, long bothNanos, LinkMeasures.Builder measures) {
+        long usual = Math.min(bothNanos, summary.baselineRttNanos().orElse(bothNanos)) / 2;
+        long forward = switch (summary.traits().rise()) {
+            case FORWARD -> bothNanos - usual;
+            case REVERSE -> usual;
+            case BOTH, UNKNOWN -> summary.detail().oneWay().map(delays -> Math.min(bothNanos, delays.forwardNanos())).orElse(bothNanos / 2);
+        };
+        measures.setForwardSeconds(forward / NANOS).setReverseSeconds((bothNanos - forward) / NANOS);
     }
 
     private static io.gossamer.proto.PathClass said(PathClass each) {

@@ -1,5 +1,6 @@
 package io.gossamer.telemetry.query;
 
+import java.util.ArrayList;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ShardReply;
@@ -36,6 +37,7 @@ public final class QueryRun {
     private final Set<String> asked = new HashSet<>();
     private final Map<String, String> missing = new TreeMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final List<QueryCoverage.Widened> widened = new ArrayList<>();
     private long roundBytes;
 
     public QueryRun(Shards shards, ReadBudget memory, LongSupplier nanoTime) {
@@ -152,13 +154,17 @@ public final class QueryRun {
         }
     }
 
+    public void addWidened(QueryCoverage.Widened period) {
+        widened.add(period);
+    }
+
     public Set<String> missingNodes() {
         return Set.copyOf(missing.keySet());
     }
 
     public QueryCoverage coverage() {
         QueryCoverage.Builder coverage =
-                QueryCoverage.newBuilder().setAsked(asked.size()).addAllWarnings(warnings);
+                QueryCoverage.newBuilder().setAsked(asked.size()).addAllWarnings(warnings).addAllWidened(widened);
         missing.forEach(
                 (node, reason) -> coverage.addMissingBuilder().setNode(node).setReason(reason));
         return coverage.build();

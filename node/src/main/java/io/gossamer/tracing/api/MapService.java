@@ -1,5 +1,6 @@
 package io.gossamer.tracing.api;
 
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.inventory.MeasuredCalls;
@@ -87,7 +88,13 @@ final class MapService {
                 : pairs.isEmpty()
                         ? DependencyHistoryReply.newBuilder()
                         : all.calls().orElseThrow().history(pairs);
-        return reply.setCoverage(all.map().coverage()).build();
+        QueryCoverage coverage = all.map().coverage();
+        return reply.setCoverage(coverage.toBuilder()
+                        .clearWidened()
+                        .addAllWidened(coverage.getWidenedList().stream()
+                                .filter(period -> period.getSource().equals("packets") == traced.isEmpty())
+                                .toList()))
+                .build();
     }
 
     private static ProgramMap noPrograms() {

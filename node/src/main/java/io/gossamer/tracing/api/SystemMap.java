@@ -237,6 +237,7 @@ final class SystemMap {
                 .toList();
         return fromSpans.getCoverage().toBuilder()
                 .addAllWarnings(calls.map(found -> found.warnings(missing)).orElse(List.of()))
+                .addAllWidened(calls.filter(found -> !pairs.isEmpty()).flatMap(MeasuredCalls::widened).stream().toList())
                 .build();
     }
 

@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.storage.trace.Deployment;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppMetric;
 import io.gossamer.proto.AppMetricSeries;
@@ -84,8 +85,10 @@ final class MetricQuery {
         store.warning().ifPresent(warnings::add);
         List<Map<String, String>> senders = new ArrayList<>();
         AtomicLong listBytes = new AtomicLong();
+        Deployment filter = new Deployment(wanted.getEnvironment(), wanted.getNamespace(), "", "");
         store.series(name -> wanted.getName().isEmpty() || wanted.getName().equals(name), series -> {
-            if (!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service())) {
+            if ((!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service()))
+                    || !Deployment.of(key -> series.resource().getOrDefault(key, "")).matches(filter)) {
                 return;
             }
             AppMetric metric = AppMetric.newBuilder()

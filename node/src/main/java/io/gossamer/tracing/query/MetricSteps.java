@@ -31,8 +31,7 @@ abstract class MetricSteps implements ObjLongConsumer<MetricPoint> {
     private long resets;
 
     MetricSteps(TimeRange range, long stepNanos) {
-        this.range =
-                new TimeRange(range.firstMinute() * TimeRange.MINUTE_NANOS, range.endMinute() * TimeRange.MINUTE_NANOS);
+        this.range = range.widenedTo(TimeRange.MINUTE_NANOS);
         this.stepNanos = stepNanos;
     }
 

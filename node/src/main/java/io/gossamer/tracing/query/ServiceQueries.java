@@ -1,5 +1,6 @@
 package io.gossamer.tracing.query;
 
+import java.time.Duration;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.LinkImpactReply;
@@ -41,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 public final class ServiceQueries {
     /** Joining this many spans by id moves about two megabytes between nodes. */
     static final int PAIRED_SPANS_MAX = 50_000;
+
+    /** A past range of up to this length is charted in steps of seconds. */
+    private static final Duration SHORT_RANGE = Duration.ofMinutes(20);
 
     private record Paired(TimeRange range, long version, Deployment filter, CallGraph graph) {}
 
@@ -95,9 +99,6 @@ public final class ServiceQueries {
                     .setService(request.getService())
                     .setStepMinutes(counts.stepMinutes())
                     .build());
-            if (!counts.minutes.isEmpty()) {
-                read(run, counts, reply.getSummarized(), totals);
-            }
             if (!counts.logged.isEmpty()) {
                 totals.askLogged(run, counts.logged.keySet(), counts.withLogged());
                 totals.rows
@@ -105,7 +106,17 @@ public final class ServiceQueries {
                         .forEach(tally -> tally.programs()
                                 .forEach(program -> tally.hosts().forEach(node -> logWriters.accept(program, node))));
             }
-            describe(run, totals, period(counts, range, nowNanos), reply);
+            if (reply.getSummarized() || !totals.rows.isEmpty()) {
+                counts.widen();
+                counts.widened(nowNanos).ifPresent(run::addWidened);
+            } else if (range.toNanos() <= nowNanos && range.lengthMillis() <= SHORT_RANGE.toMillis()) {
+                reply.setStepSeconds(range.lengthMillis() <= SHORT_RANGE.toMillis() / 4 ? 5 : 20);
+                totals.seriesUnitNanos = reply.getStepSeconds() * 1_000_000_000L;
+            }
+            if (!counts.minutes.isEmpty()) {
+                read(run, counts, reply.getSummarized(), totals);
+            }
+            describe(run, totals, counts.period(nowNanos), reply);
         }
         UnavailableServices unavailable = new UnavailableServices(run, filter);
         Map<String, List<String>> hosts = new HashMap<>();
@@ -146,7 +157,7 @@ public final class ServiceQueries {
                             .setOperation(key.name())
                             .build());
                 case TABLE_SERIES -> {
-                    long start = key.minute() * TimeRange.MINUTE_NANOS;
+                    long start = key.minute() * totals.seriesUnitNanos;
                     long covered = Math.min(period.toNanos(), start + reply.getStepSeconds() * 1_000_000_000L)
                             - Math.max(period.fromNanos(), start);
                     reply.addSeries(tally.describe(covered / 1e9).clearNodes().setStart(Timestamps.fromNanos(start)));
@@ -170,11 +181,13 @@ public final class ServiceQueries {
         Deployment filter = filter(request);
         SpanCounts counts = new SpanCounts(run, range);
         UnavailableServices unavailable = new UnavailableServices(run, filter);
-        CallGraph graph = pair(run, counts, filter, unavailable);
+        if (filter.equals(Deployment.NONE) && !counts.logged.isEmpty()) {
+            counts.widen();
+        }
+        CallGraph graph = pair(run, counts, filter, unavailable, nowNanos);
 
         Map<String, Peer.Type> peerTypes = new HashMap<>(graph.peerTypes);
-        TimeRange period =
-                counts.minutes.isEmpty() && counts.logged.isEmpty() ? range : period(counts, range, nowNanos);
+        TimeRange period = counts.period(nowNanos);
         double seconds = period.lengthMillis() / 1e3;
         List<ServiceDependency> edges = graph.dependencies(seconds);
         Set<List<String>> known = new HashSet<>();
@@ -212,12 +225,6 @@ public final class ServiceQueries {
                         : List.of());
     }
 
-    /** Rates leave out the future and the time before the mesh's first request in the range. */
-    private static TimeRange period(SpanCounts counts, TimeRange range, long nowNanos) {
-        return new TimeRange(
-                counts.withLogged().fromNanos(), Math.min(nowNanos, range.endMinute() * TimeRange.MINUTE_NANOS));
-    }
-
     /** From the summaries alone, the names of the services with spans in a range, and the programs whose logs count requests. */
     RequestSources sources(QueryRun run, TimeRange range) {
         SpanCounts counts = new SpanCounts(run, range);
@@ -244,9 +251,9 @@ public final class ServiceQueries {
     }
 
     /** The cross-host calls that involve all the given nodes. */
-    LinkImpactReply.Builder crossings(QueryRun run, List<String> ends, TimeRange range) {
+    LinkImpactReply.Builder crossings(QueryRun run, List<String> ends, TimeRange range, long nowNanos) {
         SpanCounts counts = new SpanCounts(run, range);
-        CallGraph graph = pair(run, counts, Deployment.NONE, new UnavailableServices(run, Deployment.NONE));
+        CallGraph graph = pair(run, counts, Deployment.NONE, new UnavailableServices(run, Deployment.NONE), nowNanos);
         LinkImpactReply.Builder reply = LinkImpactReply.newBuilder().addAllCalls(graph.crossings(ends));
         return graph.estimate == null || graph.estimate.getOneIn() == 1 ? reply : reply.setEstimate(graph.estimate);
     }
@@ -291,7 +298,11 @@ public final class ServiceQueries {
         return exact.read(run, range);
     }
 
-    private CallGraph pair(QueryRun run, SpanCounts counts, Deployment filter, UnavailableServices unavailable) {
+    private CallGraph pair(QueryRun run, SpanCounts counts, Deployment filter, UnavailableServices unavailable, long nowNanos) {
+        if (counts.total() > pairedSpansMax) {
+            counts.widen();
+        }
+        counts.widened(nowNanos).ifPresent(run::addWidened);
         CallGraph graph = new CallGraph();
         unavailable.addTo(graph.addresses);
         if (counts.minutes.isEmpty()) {

@@ -1,5 +1,7 @@
 package io.gossamer.tracing.query;
 
+import io.gossamer.proto.QueryCoverage;
+import java.util.Optional;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
@@ -28,7 +30,14 @@ final class SpanCounts {
 
     private final NavigableMap<Long, Long> versions = new TreeMap<>();
 
+    private final TimeRange asked;
+
+    /** The range that figures are to cover. */
+    private TimeRange counted;
+
     SpanCounts(QueryRun run, TimeRange range) {
+        asked = range;
+        counted = range;
         ShardRequest.Builder request = new TimeRange(
                         Math.max(0, range.firstMinute() - 1) * MINUTE, (range.endMinute() + 1) * MINUTE)
                 .request();
@@ -48,6 +57,23 @@ final class SpanCounts {
         }));
     }
 
+    /** Summaries and access logs have totals per minute, so figures that use either cover the whole minutes of the range. */
+    void widen() {
+        counted = asked.widenedTo(MINUTE);
+    }
+
+    Optional<QueryCoverage.Widened> widened(long nowNanos) {
+        return asked.reportWidened("requests", counted, nowNanos);
+    }
+
+    /** The time that rates are of. It leaves out the future, and the minutes before the mesh's first request in the range. */
+    TimeRange period(long nowNanos) {
+        return minutes.isEmpty() && logged.isEmpty()
+                ? counted
+                : new TimeRange(
+                        Math.max(counted.fromNanos(), withLogged().fromNanos()), Math.min(nowNanos, counted.toNanos()));
+    }
+
     long total() {
         return minutes.values().stream().mapToLong(Long::longValue).sum();
     }
@@ -58,12 +84,14 @@ final class SpanCounts {
         return Integer.highestOneBit((int) (2 * shares - 1));
     }
 
-    /** From the first minute that has spans to the last. There must be one. */
+    /** The counted range from the first minute that has spans to the last. There must be one. */
     TimeRange occupied() {
-        return new TimeRange(minutes.firstKey() * MINUTE, (minutes.lastKey() + 1) * MINUTE);
+        return new TimeRange(
+                Math.max(counted.fromNanos(), minutes.firstKey() * MINUTE),
+                Math.min(counted.toNanos(), (minutes.lastKey() + 1) * MINUTE));
     }
 
-    /** The same, including the minutes that have only requests from access logs. */
+    /** From the first whole minute that has spans or requests from access logs to the last. */
     TimeRange withLogged() {
         LongSummaryStatistics all = Stream.concat(
                         minutes.keySet().stream(), logged.values().stream().flatMap(List::stream))

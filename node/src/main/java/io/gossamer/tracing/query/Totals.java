@@ -83,6 +83,9 @@ public final class Totals {
     private Deployment lastDeployment = Deployment.NONE;
     private boolean incomplete;
 
+    /** What the keys of the time series count. Only single spans can be added in steps shorter than a minute. */
+    long seriesUnitNanos = TimeRange.MINUTE_NANOS;
+
     Totals(SpanTotalsRequest request) {
         this.request = request;
         filter = MapColumns.deployment(request.getFilter());
@@ -161,7 +164,7 @@ public final class Totals {
         noteDeployment(span.deployment);
         if (span.deployment.matches(filter)) {
             for (RequestTally row : requestRows(
-                    span.service, span.operation, span.isEntry(), span.startNanos / TimeRange.MINUTE_NANOS)) {
+                    span.service, span.operation, span.isEntry(), span.startNanos / seriesUnitNanos)) {
                 row.add(trace, span.host, span.durationNanos, span.error);
             }
         }

@@ -55,10 +55,12 @@ public final class TraceQlQueries {
             TimeRange range = range(request.getStart(), request.getEnd(), request.getLookbackSeconds());
             int limit = PageTokens.limit(request.getLimit(), 20);
             int spansPerSet = count("spans_per_set", request.getSpansPerSet(), 3, LIMIT_MAX);
-            return queries.run(run -> new TraceQlSearch(run, query, range, request.getPageToken())
-                    .page(limit, spansPerSet)
-                    .setCoverage(run.coverage())
-                    .build());
+            return queries.run(run -> {
+                TraceQlSearch search = new TraceQlSearch(run, query, range, request.getPageToken());
+                return (request.getSlowest() ? search.slowest(limit, spansPerSet) : search.page(limit, spansPerSet))
+                        .setCoverage(run.coverage())
+                        .build();
+            });
         }
         // A step in the future would read as a drop to zero.
         Timestamp end = request.hasEnd() ? request.getEnd() : Timestamps.fromMillis(wallMillis.getAsLong());

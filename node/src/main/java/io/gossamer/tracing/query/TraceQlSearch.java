@@ -70,6 +70,13 @@ final class TraceQlSearch {
                 .setNextPageToken(page.nextPageToken());
     }
 
+    TraceQlReply.Builder slowest(int limit, int spansPerSet) {
+        List<TraceQlMatch> slowest = new SlowestTraces(run, conditions, searched, limit)
+                .find(traces -> select(traces, spansPerSet));
+        matcher.warnings().forEach(run::warn);
+        return TraceQlReply.newBuilder().setType("search").addAllTraces(slowest);
+    }
+
     /** Passes every resulting span. Returns zero or, if time ran out, a time: all traces that began from then on were checked. */
     long forEachSpan(Consumer<SpanView> sink) {
         long uncheckedBefore = TraceSearch.forEach(run, conditions, searched, traces -> {

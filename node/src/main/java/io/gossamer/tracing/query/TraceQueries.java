@@ -288,7 +288,7 @@ public final class TraceQueries implements StoreQueries {
                 .filter(end -> !end.isEmpty())
                 .toList();
         return run(run ->
-                services.crossings(run, ends, range).setCoverage(run.coverage()).build());
+                services.crossings(run, ends, range, wallMillis.getAsLong() * 1_000_000).setCoverage(run.coverage()).build());
     }
 
     public AppMetricsReply appMetrics(AppMetricsRequest request) {

@@ -1,5 +1,6 @@
 package io.gossamer.calls.query;
 
+import java.util.Optional;
 import io.gossamer.inventory.MeasuredCalls;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.promql.model.MemorySource;
@@ -77,6 +78,7 @@ public final class Windows {
         return new MapCalls(
                 ask(last(Duration.ofHours(1), clock), nodes),
                 last(Duration.ofHours(1), clock).setStepMillis(60_000).build(),
+                Optional.empty(),
                 request -> ask(request.toBuilder(), nodes));
     }
 

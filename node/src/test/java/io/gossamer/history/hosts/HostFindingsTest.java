@@ -26,6 +26,16 @@ class HostFindingsTest {
         return samples;
     }
 
+    @Test
+    void aSevereShortageThatTheBaselineHadTooIsLastingButNotNew() throws Exception {
+        List<HostSample> severe = samples("cpu_pressure: 0.81", "cpu_pressure: 0.81", "cpu_pressure: 0.81");
+        List<HostSample> mild = samples("cpu_pressure: 0.3", "cpu_pressure: 0.3", "cpu_pressure: 0.3");
+
+        assertThat(HostFindings.of("n1", severe, severe, true)).extracting(HostFinding::getKind).containsExactly("cpu");
+        assertThat(HostFindings.of("n1", severe, severe)).isEmpty();
+        assertThat(HostFindings.of("n1", mild, mild, true)).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             cpu_pressure: 0.85 | cpu | Tasks on n1 waited for a CPU 85% of the time (normally 0%).

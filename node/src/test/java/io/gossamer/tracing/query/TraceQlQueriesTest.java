@@ -3,6 +3,10 @@ package io.gossamer.tracing.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.function.LongUnaryOperator;
+import java.util.Comparator;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
@@ -104,6 +108,38 @@ class TraceQlQueriesTest {
     private void seal() throws Exception {
         mesh.stores.get("n1").close();
         mesh.stores.put("n1", TraceStore.open(directory.resolve("n1"), StoreLimits.DEFAULT, () -> TestMesh.NOW_MILLIS));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ever faster", "ever slower", "shuffled", "tied"})
+    void theSlowestTracesAreThoseOfTheWholeRange(String shape) throws Exception {
+        LongUnaryOperator micros = trace -> switch (shape) {
+            case "ever faster" -> 100_000 - trace;
+            case "ever slower" -> trace;
+            case "shuffled" -> trace * 7_919 % 1_009 + 1;
+            default -> trace == 3 ? 2_000 : 1_000;
+        };
+        store(1, 1_000, trace -> span(trace)
+                .setName(trace % 2 == 0 ? "even" : "odd")
+                .setStartTimeUnixNano(START + trace * 1_000)
+                .setEndTimeUnixNano(START + (trace + micros.applyAsLong(trace)) * 1_000));
+
+        TraceQlReply reply = traceQl.run(TraceQlRequest.newBuilder()
+                .setQ("{ name = \"odd\" }")
+                .setSlowest(true)
+                .setLimit(5)
+                .build());
+
+        assertThat(reply.getTracesList())
+                .map(match -> Math.round(match.getSummary().getDurationSeconds() * 1e6))
+                .isEqualTo(LongStream.range(1, 1_000)
+                        .filter(trace -> trace % 2 == 1)
+                        .map(micros)
+                        .boxed()
+                        .sorted(Comparator.reverseOrder())
+                        .limit(5)
+                        .toList());
+        assertThat(reply.getCoverage().getWarningsList()).isEmpty();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.gossamer.storage.trace;
 
+import java.util.function.UnaryOperator;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.List;
 
@@ -9,16 +10,21 @@ public record Deployment(String environment, String namespace, String version, S
 
     public static Deployment of(Origin origin) {
         List<KeyValue> resource = origin.resource().getAttributesList();
+        return of(key -> Attributes.text(resource, key));
+    }
+
+    /** @param resource gives an attribute's text, or an empty one */
+    public static Deployment of(UnaryOperator<String> resource) {
         return new Deployment(
                 first(resource, "deployment.environment.name", "deployment.environment"),
                 first(resource, "service.namespace", "k8s.namespace.name"),
-                Attributes.text(resource, "service.version"),
-                Attributes.text(resource, "cloud.availability_zone"));
+                resource.apply("service.version"),
+                resource.apply("cloud.availability_zone"));
     }
 
-    private static String first(List<KeyValue> attributes, String key, String otherKey) {
-        String value = Attributes.text(attributes, key);
-        return value.isEmpty() ? Attributes.text(attributes, otherKey) : value;
+    private static String first(UnaryOperator<String> resource, String key, String otherKey) {
+        String value = resource.apply(key);
+        return value.isEmpty() ? resource.apply(otherKey) : value;
     }
 
     /** Whether this has every value that the filter sets. */

@@ -92,7 +92,12 @@ public final class Figures {
         return Math.max(
                 0,
                 (incident.hasResolvedAt() ? incident.getResolvedAt() : end).getSeconds()
-                        - incident.getFiringAt().getSeconds());
+                        - start(incident).getSeconds());
+    }
+
+    /** Old records have no onset. */
+    public static Timestamp start(PastIncident incident) {
+        return incident.hasOnset() ? incident.getOnset() : incident.getFiringAt();
     }
 
     static String count(long count, String noun) {

@@ -58,7 +58,7 @@ public final class ReportLayout {
                         " · ",
                         period(report),
                         report.getScope(),
-                        Figures.count(report.getNodes(), "node") + ", "
+                        report.getNodes() == 0 ? "no links" : Figures.count(report.getNodes(), "node") + ", "
                                 + Figures.count(report.getOverall().getLinks(), "link"))));
         blocks.add(new Block.Notice(summary(report), Ink.TEXT));
         if (report.getUnreachedCount() > 0) {
@@ -273,7 +273,7 @@ public final class ReportLayout {
                         new Header("Summary", 3.8f, false),
                         new Header("Duration", 1.2f, true)),
                 incident -> List.of(
-                        plain(Figures.time(incident.getFiringAt(), TIME)),
+                        plain(Figures.time(Figures.start(incident), TIME)),
                         new Cell(
                                 incident.getSeverity(), incident.getSeverity().equals("critical") ? Ink.BAD : Ink.TEXT),
                         plain(incident.getSubject()),

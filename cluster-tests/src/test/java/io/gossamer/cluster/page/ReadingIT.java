@@ -1,0 +1,326 @@
+package io.gossamer.cluster.page;
+
+import static io.gossamer.cluster.page.FigureCheck.texts;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.gossamer.bench.history.LocalHttp;
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.DaemonProcess;
+import io.gossamer.cluster.MeshProcesses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.openqa.selenium.Keys;
+
+/** The views show what was asked for. A state that one daemon cannot have is made by changing its replies in the browser. */
+@NeedsBrowser
+@Tag("extended")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class ReadingIT {
+    /** A function in {@code replies} gets the real reply of its route and the parameters, and returns another, or nothing for a failure. */
+    private static final String CHANGE_REPLIES = """
+            window.replies = {};
+            const ask = fetch;
+            window.fetch = async (address, options) => {
+              const { pathname, searchParams } = new URL(address, location);
+              const change = replies[pathname.split("/").at(-1)], real = await ask(address, options);
+              if (!change) return real;
+              const reply = change(await real.json(), Object.fromEntries(searchParams));
+              return Response.json(reply ?? { error: "the disk failed" }, { status: reply ? 200 : 500 });
+            };
+            """;
+
+    /** Packets from n6 to n1 take 50 ms longer than usual. Only n1 has noticed so far, and the alert does not know the direction. */
+    private static final String SLOW_WAY_BACK = """
+            const n6 = { id: "6", name: "n6" }, at = new Date().toISOString();
+            const seen = { sent: 100, received: 100, lost: 0, lossRatio: 0, rttP50Seconds: 0.052, forwardSeconds: 0.001, reverseSeconds: 0.051, slower: "reverse" };
+            replies.members = ({ members }) => ({ members: [...members, { ...members[0], ...n6, self: false }] });
+            replies.links = (_, { from }) => ({ links: [from === "n1" ? { state: "LINK_DEGRADED", stateAgeSeconds: 30, measures: seen } : { state: "LINK_UP" }] });
+            replies.history = () => ({ stepSeconds: 10, unreached: [], points: [30, 20].map((age) => ({ start: new Date(Date.now() - age * 1000).toISOString(), state: "LINK_DEGRADED", measures: seen })) });
+            replies.alerts = () => ({ alerts: [["n1", "n6"], ["n1", "n7"]].map(([from, to]) =>
+              ({ id: to, rule: "link_rtt", state: "PENDING", severity: "warning", subject: `${from} – ${to}`, summary: "", pendingAt: at, labels: { from, to } })) });
+            replies["matrix-columns"] = (real) => ({ ...real, nodes: [["1", "n1", "", "ALIVE"], ["6", "n6", "", "ALIVE"]], links: 2, from: [0, 1], to: [1, 0], state: [3, 2],
+              ...Object.fromEntries(["stateAge", "p99", "max", "ipdv"].map((name) => [name, null])),
+              tier: 2, age: 1, sent: 100, received: 100, loss: 0, lostForward: 0, lostReverse: 0, impaired: 0, p50: 0.052, oneWay: [0.001, 0.051], slower: ["reverse", null] });
+            """;
+
+    private final KnownTelemetry known = new KnownTelemetry(1);
+    private MeshProcesses mesh;
+    private LocalHttp http;
+    private Browser browser;
+
+    @BeforeAll
+    void start() throws Exception {
+        mesh = new MeshProcesses(ClusterTest.launcher(), Files.createTempDirectory("gossamer-test"));
+        DaemonProcess node = mesh.add("n1", List.of(), Map.of()).start();
+        http = new LocalHttp(node.port(4));
+        browser = new Browser(node.port(4));
+        browser.onEachLoad(FigureCheck.RECORD_CHARTS + CHANGE_REPLIES);
+        browser.timeZone("UTC");
+        mesh.awaitComplete(180);
+        known.send(http);
+        browser.open("#/");
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        if (browser != null) {
+            browser.close();
+        }
+        mesh.close();
+    }
+
+    @BeforeEach
+    void leaveTheView() {
+        browser.size(1440, 900);
+        browser.script("window.replies = {}");
+        browser.go("#/nowhere");
+        browser.awaitText("main h1", "Not found");
+    }
+
+    private void expect(String expression, Object expected) {
+        FigureCheck.expect(browser, expression, expected);
+    }
+
+    private void expectText(String selector, String part) {
+        expect(texts(selector) + ".includes(`" + part + "`) || " + texts(selector), true);
+    }
+
+    private void expectInView(String selector) {
+        expect("(({ top }) => top >= 0 && top < innerHeight - 100)(document.querySelector('" + selector + "').getBoundingClientRect())", true);
+    }
+
+    private void chooseRange(String range) {
+        browser.click("#time-range button");
+        browser.click("[data-range='" + range + "']");
+    }
+
+    private void picture(String name) throws IOException {
+        browser.screenshot(Path.of("target/page", "reading-" + name + ".png"));
+    }
+
+    @Test
+    void aZoomOnAnOutageCoversExactlyThatTime() throws IOException {
+        new FigureCheck(browser, known, known.outageStart, known.outageEnd, "").run();
+    }
+
+    @Test
+    void everyViewShowsTheTruthForRandomRangesAndFilters() {
+        for (long seed = 1; seed <= 3; seed++) {
+            FigureCheck.random(browser, known, seed).run();
+        }
+    }
+
+    @Test
+    void totalsByTheMinuteNameTheirPeriodAndDoNotOverlapTheEarlierOne() throws Exception {
+        long start = known.start - 3_600;
+        KnownTelemetry.sendBulk(http, start, 51_000);
+        browser.go("#/service/bulk?compare=previous&start=" + (start + 50) + "&end=" + (start + 70));
+        expectText(".figures", "Requests 51,000 Rate");
+        expect(texts(".widened") + ".match(/\\d\\d:\\d\\d:\\d\\d/g).slice(0, 2)", time(start) + "," + time(start + 120));
+        expect(texts("#comparison") + ".match(/\\d\\d:\\d\\d:\\d\\d/g)", time(start - 120) + "," + time(start));
+        picture("widened");
+
+        // This range is exact, and the one before it would be widened into it.
+        browser.go("#/services?compare=previous&start=" + (start + 110) + "&end=" + (start + 170));
+        expect(texts("#comparison") + ".match(/\\d\\d:\\d\\d:\\d\\d/g)", time(start) + "," + time(start + 60));
+    }
+
+    private static String time(long second) {
+        return DateTimeFormatter.ISO_LOCAL_TIME.format(Instant.ofEpochSecond(second).atOffset(ZoneOffset.UTC));
+    }
+
+    @Test
+    void theSlowestAreThoseOfTheWholeRange() {
+        browser.go("#/explore");
+        browser.click("#explain-slow");
+        expect("document.querySelector('#traces .meter').innerText", "4.00 s");
+    }
+
+    @Test
+    void theEnvironmentFollowsLinksAndIsShown() throws IOException {
+        browser.go("#/services?environment=test");
+        browser.await("#service-map .node");
+        browser.go(browser.attribute("#service-map .node", "href"));
+        for (String view : List.of("explore", "logs", "metrics")) {
+            browser.click("main a[href^='#/" + view + "']");
+            expect("location.hash.split('?')[0] + document.querySelector('select[name=environment]').value", "#/" + view + "test");
+        }
+    }
+
+    @Test
+    void aChoiceWithinARangeEndsWithIt() {
+        String selected = "#/explore?select=%d_%d_20_40".formatted(known.start, known.start + 60);
+        browser.go(selected);
+        browser.await("#traces");
+        chooseRange("5m");
+        expectText(".empty", "No matching traces");
+        browser.go(selected);
+        browser.await("#builder option[value=payments]");
+        browser.fill("[name=service]", "payments");
+        expect("location.hash", "#/explore?service=payments");
+
+        browser.go("#/timeline?until=" + Instant.ofEpochSecond(known.start));
+        browser.awaitText("main h1", "Timeline");
+        chooseRange("5m");
+        expect("location.hash", "#/timeline?range=5m");
+    }
+
+    @Test
+    void aComparisonIsDrawnOrSaysWhyNot() {
+        String range = "compare=previous&start=%d&end=%d".formatted(known.outageStart, known.outageEnd);
+        browser.go("#/explore?q={} | rate()&" + range);
+        expectText("#plot .u-legend", "earlier");
+        expectText("#time-range", ", compared");
+        browser.go("#/events?" + range);
+        expectText("#time-range", ", no comparison here");
+
+        browser.script("replies.services = (real, { end }) => Date.parse(end) > arguments[0] ? real : undefined", known.outageStart * 1_000);
+        browser.go("#/service/shop?" + range);
+        expectText("#comparison", "The earlier period could not be read: the disk failed");
+    }
+
+    @Test
+    void whatIsUnknownIsNotGreen() throws IOException {
+        browser.script("""
+                replies.overview = (real) => ({ ...real, incidents: [], incidentsOpen: 0, status: { ...real.status, problems: [] } });
+                replies["server-coverage"] = (real) => ({ ...real, total: 0, measured: 0, unlisted: ["n1"] });
+                replies["host-findings"] = replies.timeline = () => undefined;
+                """);
+        browser.go("#/");
+        expectText("#verdict[data-level=unknown] h1", "No open incidents, but the servers of 1 host are unknown");
+        browser.go("#/nodes");
+        expect(texts("#hosts td:nth-child(3)"), "unknown");
+        browser.go("#/timeline");
+        expectText(".refused", "the disk failed");
+        assertThat(browser.text("main")).doesNotContain("No events");
+
+        browser.script("replies.overview = (real) => ({ ...real, incidents: [], incidentsOpen: 0, catchingUp: true })");
+        browser.go("#/alerts");
+        expectText("#catching-up", "incidents and alerts may be missing");
+        browser.go("#/");
+        expectText("#verdict[data-level=unknown] h1", "Incidents are not known yet");
+    }
+
+    @Test
+    void aSingleArrowMeansTheWayThatPacketsGo() throws IOException {
+        browser.script(SLOW_WAY_BACK);
+        browser.go("#/network?metric=delay");
+        expectText("#patterns", "n6 → n1: degraded");
+        expect(texts("[aria-label='links that are not up'] td:first-child"), "n1 ⇄ n6");
+        browser.type(".matrix .frame", Keys.ARROW_DOWN.toString());
+        expect("document.querySelector('#matrix-told').textContent", "n6 to n1: up, One-way delay 51.0 ms");
+        picture("matrix");
+
+        browser.go("#/link/n1/n6?range=5m");
+        expectText("#finding h2", "n6 → n1 has been degraded");
+        expect(texts("#one-way tr"), "One way now n1 → n6 n6 → n1|Delay 1.00 ms 51.0 ms ◐ slower than usual");
+        expect("document.querySelector('[aria-label=\"Chart of n1 → n6, n6 → n1\"]').values.slice(1).join('|')", "0.001,0.001|0.051,0.051");
+        picture("link");
+        assertThat(browser.violations()).isEmpty();
+    }
+
+    @Test
+    void aLinkFindsItsAlertsByTheirLabels() throws IOException {
+        browser.script(SLOW_WAY_BACK);
+        browser.size(390, 800);
+        browser.go("#/link/n6/n1");
+        expect(texts(".alert-line .about"), "n1 – n6 is slow");
+        picture("link-phone");
+    }
+
+    @Test
+    void aResultIsBroughtIntoView() throws IOException {
+        browser.go("#/metrics?filter=.");
+        browser.await("#app-metrics");
+        browser.script("scrollTo(0, document.body.scrollHeight)");
+        browser.click("a[href*='Queue.depth']");
+        expectInView("#plot");
+        browser.fill("[name=filter]", "queue");
+        expect(texts("#app-metrics td:first-child"), "Queue.depth");
+
+        browser.size(390, 600);
+        browser.go("#/trace/" + "%032x".formatted(1));
+        browser.click("#span-2");
+        expectInView("#span-details");
+        picture("span-phone");
+        browser.click("#trace-logs");
+        expectText("#log-volume", "; 1 in all");
+    }
+
+    @Test
+    void logsKeepTheirHistoryAndExplainAnEmptyResult() {
+        browser.go("#/logs");
+        browser.click("#more");
+        expect("document.querySelectorAll('#logs .log').length", 200);
+        browser.fill("[name=severity]", "error");
+        expect(texts("#logs .log") + ".includes('order placed')", false);
+        browser.script("history.back()");
+        expect("location.hash + document.querySelectorAll('#logs .log').length", "#/logs200");
+
+        browser.click("#by-pattern");
+        browser.click("#log-patterns a");
+        browser.click("#all-patterns");
+        expect("location.hash", "#/logs");
+        browser.go("#/logs?range=5m");
+        expectText(".empty", "No logs in this time range The newest is from");
+    }
+
+    @Test
+    void promQlCompletesWholeNamesAndExplainsItsResult() {
+        browser.go("#/promql");
+        browser.type("#search", "Queue_depth" + Keys.ARROW_LEFT.toString().repeat(7) + Keys.BACK_SPACE);
+        browser.click("#suggestions [data-text=Queue_depth]");
+        expect("document.querySelector('#search').value", "Queue_depth");
+
+        browser.go("#/promql?q=sum by (job) (rate(Queue_dept{job!='a'}[5m] offset 1m))");
+        expectText(".empty", "No metric is named “Queue_dept”");
+        browser.go("#/promql?range=all&q=Queue_depth");
+        expectText(".empty", "Choose a shorter time range");
+        browser.go("#/promql?q=vector(1)&start=" + known.start + "&end=" + (known.start + 60));
+        expectText("#series", time(known.start + 60));
+    }
+
+    @Test
+    void aHostShowsItsBiggestProgramsItsSizesAndItsWorstLinkFirst() throws IOException {
+        browser.script("""
+                const spot = { problem: "No log was found.", fix: "Name its file." };
+                const program = (name, state, cpuCores, memoryBytes) => ({ name, state, cpuCores, memoryBytes, listeners: [], logs: [], blindSpots: state === "running" ? [] : [spot] });
+                const programs = [program("db", "established", 0.1, 3e9), program("web", "established", 0.2, 1e9), program("backup", "running", 0.9, 2e9), program("cron", "running", 0, 1)];
+                replies.programs = (_, { all }) => ({ hosts: [{ notes: [], programs: programs.slice(0, all === "true" ? 4 : 2) }] });
+                replies.links = (_, { node }) => ({ links: [0.02, 0.3].map((lossRatio, n) =>
+                  ({ from: { id: node, name: "n1" }, to: { name: "peer" + n }, state: "LINK_DEGRADED", measures: { lossRatio } })) });
+                """);
+        browser.go("#/node/n1");
+        expect(texts("#programs td:first-child"), "backup|web|db");
+        browser.click("[data-order=Memory]");
+        expect(texts("#programs td:first-child"), "db|backup|web");
+        expect(texts("#programs summary"), "db, web: No log was found.");
+        expect(texts("[aria-label=Links] td:first-child"), "peer1|peer0");
+        expect("/Memory in use: [\\d.]+% of [\\d.]+ [MG]B now/.test(" + texts("#resources") + ")", true);
+        picture("host");
+    }
+
+    @Test
+    void theTimelineHasItsTextOnAPhone() throws IOException {
+        browser.script("""
+                replies.incidents = () => ({ incidents: [{ id: "a", severity: "critical", subject: "checkout-service-eu", summary: "Half of its requests fail", firingAt: new Date().toISOString() }] });
+                """);
+        browser.size(390, 800);
+        browser.go("#/timeline");
+        expectText("#incidents", "Half of its requests fail");
+        expect("document.querySelector('#incidents').getBoundingClientRect().right <= innerWidth", true);
+        picture("timeline-phone");
+    }
+}
