@@ -4,7 +4,7 @@ import { signal } from "./ui.js";
 /** The part of a query that is the time range. */
 export const timeOf = ({ range, start, end, compare }) => ({ range, start, end, compare });
 
-/** The part of a query that selects a deployment. */
+/** The part of a query that selects a deployment. @type {(query: Record<string, string>) => Record<string, string>} */
 export const deploymentOf = ({ environment, namespace, version, zone }) => ({ environment, namespace, version, zone });
 
 /** The views that show and obey it. */

@@ -105,7 +105,7 @@ export function useEarlier(path, parameters, range, current, period = startEnd) 
   const own = widenedOf(current);
   const exact = useGet(compared && !own ? path : null, { ...parameters, ...period(range, range.offset) });
   useEffect(() => {
-    if (exact.data || exact.failure) exact.reload();
+    if (compared && !exact.loading && refreshOf(range).refreshSeconds) exact.reload();
   }, [current]);
   const theirs = widenedOf(exact.data);
   const snapped = compared && (own || theirs?.end > range.start) ? minutesBefore(own ?? range, range) : undefined;

@@ -61,10 +61,10 @@ function linkToBox({ name, nodes, hosts, figures }) {
 }
 
 /**
- * @param {{graph: any, earlier?: any, services: any[], range: import("../time-range.js").Range, query: import("../views.js").Query, filters: object, detailed?: boolean}} props
- *   `detailed` is for the neighbours of one service, and opens the table of the calls
+ * @param {{graph: any, earlier?: any, named?: any, services: any[], range: import("../time-range.js").Range, query: import("../views.js").Query, filters: object, detailed?: boolean}} props
+ *   `named` is the coverage that the view shows already. `detailed` is for the neighbours of one service, and opens the table of the calls
  */
-export function ServiceMap({ graph, earlier, services, range, query, filters, detailed }) {
+export function ServiceMap({ graph, earlier, named, services, range, query, filters, detailed }) {
   const [frame, pixels] = useWidth();
   const [focus, setFocus] = useState(null);
   const [listed, setListed] = useState(Boolean(detailed));
@@ -105,7 +105,7 @@ export function ServiceMap({ graph, earlier, services, range, query, filters, de
     others.length > UNCONNECTED_MAX && `${others.length - UNCONNECTED_MAX} more without calls are not drawn.`].filter(Boolean);
   return html`<${Card} title="Service map" aside=${(text || whole.arrows.length > part.arrows || whole.boxes.length > UNCONNECTED_MAX) && html`<${Filter} label="Find a program" query=${query} />`}>
     ${(large || omissions.length > 0) && html`<p class="soft small" id="map-omissions">${omissions.join(" ")} ${large && html`<a href=${here({ map: more ? "" : "all" })}>${more ? "Show fewer" : "Show more"}</a>`}</p>`}
-    <${Widened} coverage=${graph.coverage} />
+    <${Widened} coverage=${graph.coverage} named=${named} />
     ${!boxes.length && html`<p class="soft">Nothing on the map has this name.</p>`}
     <div class="scroll" ref=${frame}><svg id="service-map" class=${plan.downwards ? "downwards" : ""} viewBox=${`0 0 ${layout.width} ${layout.height}`} role="group" aria-label="Service map"
       style=${{ maxWidth: layout.width + "px", minWidth: layout.width * SCALE_MIN + "px" }}>

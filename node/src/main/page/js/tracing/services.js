@@ -53,7 +53,7 @@ export function Services({ query }) {
     ${row.measuredBy && html`<div class="soft small">${sourceOf(row)}</div>`}`;
   return html`<${Heading} title="Services"><${Filters} values=${stats.data?.filterValues} query=${query} /><//>
     <${Outcome} of=${graph.failure ? graph : stats} />
-    ${stats.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} earlier=${graph.earlier} services=${measured} range=${range} query=${query} filters=${deploymentOf(query)} />`}
+    ${stats.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} earlier=${graph.earlier} named=${stats.data?.coverage} services=${measured} range=${range} query=${query} filters=${deploymentOf(query)} />`}
     ${stats.data && (rows.length ? html`<${StatsTable} heading="Service" rows=${rows} earlier=${stats.earlier?.services} name=${name} />` : dataUnavailable(stats.data.coverage) ?? html`<${GettingStarted} signal="requests in this time range" />`)}`;
 }
 
@@ -85,7 +85,7 @@ export function ServicePage({ args: [service], query }) {
         ...["p50", "p95", "p99"].map((name) => figure(html`<${Term} name=${name} />`, (row) => duration(row.untimed ? undefined : row[name + "Seconds"])))]} />
       <${Card}><${SeriesCharts} result=${stats} range=${range} marks=${marksOf(changes)} /><//><${Changes} changes=${changes} />
       <${StatsTable} heading="Operation" rows=${stats.data.operations} earlier=${stats.earlier?.operations} name=${operation} />`}
-    ${all.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} earlier=${graph.earlier} services=${all.data.services} range=${range} query=${query} filters=${deploymentOf(query)} detailed />`}`;
+    ${all.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} earlier=${graph.earlier} named=${stats.data?.coverage} services=${all.data.services} range=${range} query=${query} filters=${deploymentOf(query)} detailed />`}`;
 }
 
 /** @param {{names: string[]}} props */

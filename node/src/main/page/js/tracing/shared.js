@@ -46,10 +46,11 @@ export function unavailable({ missing }, hosts) {
 /** @type {Record<string, string>} */
 const WIDENED_SOURCES = { requests: "Requests", packets: "Calls that only packets show" };
 
-/** Names the period of figures that do not cover exactly the time range. @param {{coverage?: any}} properties */
-export function Widened({ coverage }) {
-  return (coverage?.widened ?? []).map((/** @type {any} */ { source, start, end }) => html`<p class="soft small widened" key=${source}>
-    ${WIDENED_SOURCES[source]} are counted from ${clock(start)} to ${clock(end)}, because their totals cannot be split.</p>`);
+/** Names the period of figures that do not cover exactly the time range. @param {{coverage?: any, named?: any}} properties the sources of `named` are left out */
+export function Widened({ coverage, named }) {
+  const isNew = (/** @type {any} */ { source }) => !named?.widened.some((/** @type {any} */ other) => other.source === source);
+  return (coverage?.widened ?? []).filter(isNew).map((/** @type {any} */ { source, start, end }) => html`<p class="soft small widened" key=${source}>
+    ${WIDENED_SOURCES[source]} are counted from ${clock(start)} to ${clock(end)}, because they are kept as totals.</p>`);
 }
 
 /** Shows a request's failure, its progress, or what its result is missing. @param {{of: {data: any, failure: any, loading: boolean}}} properties */

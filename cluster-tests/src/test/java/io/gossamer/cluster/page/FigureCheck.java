@@ -48,7 +48,7 @@ record FigureCheck(Browser browser, KnownTelemetry known, long from, long to, St
         expect(texts("#edge dd:nth-of-type(2)") + ".replace(/▲ /g, '')", errors);
 
         open("explore?sort=duration&");
-        expect("[...document.querySelectorAll('#traces input')].map((box) => box.ariaLabel.slice(-32)).join()",
+        expect("[...document.querySelectorAll('#traces input')].map((box) => box.ariaLabel.split(' ').at(-1).padStart(32, '0')).join()",
                 String.join(",", now.stream().sorted(Comparator.comparingInt(Request::millis).reversed()).limit(50).map(Request::traceId).toList()));
         if (environment.isEmpty()) {
             expect("[...document.querySelectorAll('#heat-map .cell')].reduce((sum, cell) => sum + Number(/: (\\d+) of/.exec(cell.textContent)[1]), 0)", now.size());

@@ -111,7 +111,7 @@ final class ReadingIT {
     }
 
     @Test
-    void aZoomOnAnOutageCoversExactlyThatTime() throws IOException {
+    void aZoomOnAnOutageCoversExactlyThatTime() {
         new FigureCheck(browser, known, known.outageStart, known.outageEnd, "").run();
     }
 
@@ -149,7 +149,7 @@ final class ReadingIT {
     }
 
     @Test
-    void theEnvironmentFollowsLinksAndIsShown() throws IOException {
+    void theEnvironmentFollowsLinksAndIsShown() {
         browser.go("#/services?environment=test");
         browser.await("#service-map .node");
         browser.go(browser.attribute("#service-map .node", "href"));
@@ -167,7 +167,7 @@ final class ReadingIT {
         chooseRange("5m");
         expectText(".empty", "No matching traces");
         browser.go(selected);
-        browser.await("#builder option[value=payments]");
+        expectText("[name=service]", "payments");
         browser.fill("[name=service]", "payments");
         expect("location.hash", "#/explore?service=payments");
 
@@ -192,7 +192,7 @@ final class ReadingIT {
     }
 
     @Test
-    void whatIsUnknownIsNotGreen() throws IOException {
+    void whatIsUnknownIsNotGreen() {
         browser.script("""
                 replies.overview = (real) => ({ ...real, incidents: [], incidentsOpen: 0, status: { ...real.status, problems: [] } });
                 replies["server-coverage"] = (real) => ({ ...real, total: 0, measured: 0, unlisted: ["n1"] });
@@ -221,7 +221,10 @@ final class ReadingIT {
         expect(texts("[aria-label='links that are not up'] td:first-child"), "n1 ⇄ n6");
         browser.type(".matrix .frame", Keys.ARROW_DOWN.toString());
         expect("document.querySelector('#matrix-told').textContent", "n6 to n1: up, One-way delay 51.0 ms");
-        picture("matrix");
+        browser.size(390, 800);
+        expect("document.documentElement.scrollWidth <= innerWidth", true);
+        picture("matrix-phone");
+        browser.size(1440, 900);
 
         browser.go("#/link/n1/n6?range=5m");
         expectText("#finding h2", "n6 → n1 has been degraded");

@@ -2,6 +2,7 @@ package io.gossamer.cluster.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.proto.Alert;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.bench.history.GeneratedHistory;
 import io.gossamer.cluster.ClusterTest;
@@ -51,6 +52,17 @@ class ReportsPageIT extends ClusterTest {
                                     .setResolvedAt(Timestamps.fromMillis(start + 3_600_000))
                                     .build()
                                     .toByteArray());
+            PastIncident cause = PastIncident.newBuilder()
+                    .setId("cause")
+                    .setSubject("database")
+                    .setAlert(Alert.newBuilder().setPendingAt(Timestamps.fromMillis(start - 16_000)))
+                    .setFiringAt(Timestamps.fromMillis(start))
+                    .setResolvedAt(Timestamps.fromMillis(start + 36_000))
+                    .build();
+            PastIncident symptom = cause.toBuilder().setId("symptom").setSubject("checkout").setCauseId("cause").build();
+            for (PastIncident alert : List.of(cause, symptom)) {
+                archive.incidents().put(start, alert.getId(), alert.toByteArray());
+            }
         }
         node.start();
         mesh.awaitComplete(180);
@@ -82,6 +94,7 @@ class ReportsPageIT extends ClusterTest {
             assertThat(browser.script("return getComputedStyle(document.querySelector('.tiles')).display"))
                     .as("the content security policy allows the styles")
                     .isEqualTo("grid");
+            assertThat(browser.text("body")).as("incidents count as on their page").contains("2 incidents", "52 s");
             browser.size(1100, 2000);
             browser.screenshot(shots.resolve("report.png"));
         }

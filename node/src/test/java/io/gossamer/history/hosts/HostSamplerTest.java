@@ -128,7 +128,7 @@ class HostSamplerTest {
         HostSample sample = tenSecondsLater();
         assertThat(sample.getAllFields().keySet())
                 .extracting(field -> field.getName())
-                .containsExactly("start", "seconds", "memory_used");
+                .containsExactly("start", "seconds", "memory_used", "memory_bytes");
     }
 
     @Test

@@ -201,21 +201,25 @@ final class ServiceStatsPropertyTest {
                 .setService(random.nextBoolean() ? "" : "S" + random.nextInt(3))
                 .setEnvironment(random.nextInt(3) == 0 ? "staging" : "")
                 .setVersion(random.nextInt(4) == 0 ? "v1" : "");
-        List<Held> matching = held().stream()
+        List<Held> inMinutes = held().stream()
                 .filter(held -> minute(held) >= from / MINUTE && minute(held) * MINUTE < to)
                 .filter(held -> request.getService().isEmpty()
                         || request.getService().equalsIgnoreCase(held.span().service()))
                 .filter(held -> has(held, "deployment.environment.name", request.getEnvironment()))
                 .filter(held -> has(held, "service.version", request.getVersion()))
                 .toList();
+        boolean one = !request.getService().isEmpty();
+        for (int pairedSpansMax : List.of(0, 1_000_000)) {
+            ServiceStatsReply reply = mesh.stats(request, pairedSpansMax);
+            List<Held> matching = inMinutes.stream()
+                    .filter(held -> pairedSpansMax == 0 || new TimeRange(from, to).contains(held.span().startNanos()))
+                    .toList();
         List<Held> requests = matching.stream()
                 .filter(held -> held.span().parentId() == 0
                         || Set.of(SpanKind.SPAN_KIND_SERVER, SpanKind.SPAN_KIND_CONSUMER)
                                 .contains(held.span().kind()))
                 .toList();
-        boolean one = !request.getService().isEmpty();
-        for (int pairedSpansMax : List.of(0, 1_000_000)) {
-            ServiceStatsReply reply = mesh.stats(request, pairedSpansMax);
+            long step = reply.getStepSeconds();
             String what = when + ", pairing up to " + pairedSpansMax + ", " + request;
             assertThat(reply.getCoverage().getMissingList()).as(what).isEmpty();
             assertThat(reply.getCoverage().getWarningsList()).as(what).isEmpty();
@@ -234,9 +238,9 @@ final class ServiceStatsPropertyTest {
             compare(
                     what,
                     reply.getSeriesList(),
-                    row -> "" + row.getStart().getSeconds() / 60,
+                    row -> "" + row.getStart().getSeconds(),
                     one ? requests : List.of(),
-                    held -> "" + minute(held));
+                    held -> "" + held.span().startNanos() / 1_000_000_000 / step * step);
         }
     }
 
