@@ -1,11 +1,11 @@
 package io.gossamer.inventory;
 
-import io.gossamer.proto.QueryCoverage;
-import java.util.Optional;
 import io.gossamer.proto.DependencyHistoryReply;
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ServiceDependency;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The calls that packets show in a time range. The service map decides which pairs make one edge. */

@@ -29,7 +29,8 @@ record FigureCheck(Browser browser, KnownTelemetry known, long from, long to, St
         Random random = new Random(seed * 0x9E3779B97F4A7C15L);
         int length = 40 + random.nextInt(360);
         long from = known.start + length + random.nextInt(KnownTelemetry.SECONDS - 2 * length);
-        return new FigureCheck(browser, known, from, from + length, List.of("", "prod", "test").get(random.nextInt(3)));
+        return new FigureCheck(
+                browser, known, from, from + length, List.of("", "prod", "test").get(random.nextInt(3)));
     }
 
     void run() {
@@ -48,10 +49,19 @@ record FigureCheck(Browser browser, KnownTelemetry known, long from, long to, St
         expect(texts("#edge dd:nth-of-type(2)") + ".replace(/▲ /g, '')", errors);
 
         open("explore?sort=duration&");
-        expect("[...document.querySelectorAll('#traces input')].map((box) => box.ariaLabel.split(' ').at(-1).padStart(32, '0')).join()",
-                String.join(",", now.stream().sorted(Comparator.comparingInt(Request::millis).reversed()).limit(50).map(Request::traceId).toList()));
+        expect(
+                "[...document.querySelectorAll('#traces input')].map((box) => box.ariaLabel.split(' ').at(-1).padStart(32, '0')).join()",
+                String.join(
+                        ",",
+                        now.stream()
+                                .sorted(Comparator.comparingInt(Request::millis).reversed())
+                                .limit(50)
+                                .map(Request::traceId)
+                                .toList()));
         if (environment.isEmpty()) {
-            expect("[...document.querySelectorAll('#heat-map .cell')].reduce((sum, cell) => sum + Number(/: (\\d+) of/.exec(cell.textContent)[1]), 0)", now.size());
+            expect(
+                    "[...document.querySelectorAll('#heat-map .cell')].reduce((sum, cell) => sum + Number(/: (\\d+) of/.exec(cell.textContent)[1]), 0)",
+                    now.size());
         }
 
         open("logs?");
@@ -65,10 +75,18 @@ record FigureCheck(Browser browser, KnownTelemetry known, long from, long to, St
     private void checkMetrics() {
         List<String> environments = environment.isEmpty() ? KnownTelemetry.ENVIRONMENTS : List.of(environment);
         open("metrics?name=Queue.depth&");
-        expect("document.querySelector('#plot [role=img]').values.slice(1, %d).map((line) => line.filter(Number.isFinite).join()).sort().join('|')".formatted(1 + environments.size()),
-                String.join("|", environments.stream()
-                        .map(each -> String.join(",", LongStream.range(from / 60, Math.ceilDiv(to, 60)).mapToObj(minute -> Long.toString(known.depth(each, 60 * minute))).toList()))
-                        .toList()));
+        expect(
+                "document.querySelector('#plot [role=img]').values.slice(1, %d).map((line) => line.filter(Number.isFinite).join()).sort().join('|')"
+                        .formatted(1 + environments.size()),
+                String.join(
+                        "|",
+                        environments.stream()
+                                .map(each -> String.join(
+                                        ",",
+                                        LongStream.range(from / 60, Math.ceilDiv(to, 60))
+                                                .mapToObj(minute -> Long.toString(known.depth(each, 60 * minute)))
+                                                .toList()))
+                                .toList()));
 
         String first = environments.getFirst();
         open("promql?q=" + "Queue_depth{instance%3D\"" + first + "\"}&");
@@ -87,7 +105,8 @@ record FigureCheck(Browser browser, KnownTelemetry known, long from, long to, St
 
     /** A script for the texts of the matching elements, with single spaces within each and a bar between them. */
     static String texts(String selector) {
-        return "[...document.querySelectorAll(`" + selector + "`)].map((one) => one.innerText.trim().replace(/\\s+/g, ' ')).join('|')";
+        return "[...document.querySelectorAll(`" + selector
+                + "`)].map((one) => one.innerText.trim().replace(/\\s+/g, ' ')).join('|')";
     }
 
     private void expect(String expression, Object expected) {
@@ -96,9 +115,12 @@ record FigureCheck(Browser browser, KnownTelemetry known, long from, long to, St
 
     /** Waits until a script's expression has this value, as text. A failure shows the last value. */
     static void expect(Browser browser, String expression, Object expected) {
-        Await.untilEmpty(expression + " to be " + expected, Integer.getInteger("page.wait", 60), () -> {
-            Object shown = browser.script("try { return String(" + expression + "); } catch (failure) { return String(failure); }");
-            return shown.equals(expected.toString()) ? List.of() : List.of(shown + " at " + browser.script("return location.hash"));
+        Await.untilEmpty(expression + " to be " + expected, 60, () -> {
+            Object shown = browser.script(
+                    "try { return String(" + expression + "); } catch (failure) { return String(failure); }");
+            return shown.equals(expected.toString())
+                    ? List.of()
+                    : List.of(shown + " at " + browser.script("return location.hash"));
         });
     }
 }

@@ -38,7 +38,8 @@ final class KnownTelemetry {
             boolean failed = second >= outageStart && second < outageEnd && random.nextBoolean();
             // No two durations are equal, and the longest is that of the oldest request.
             int millis = i == 0 ? 4_000 : 10 + i * 7 % SECONDS;
-            requests.add(new Request("%032x".formatted(i + 1), second, millis, ENVIRONMENTS.get(random.nextInt(2)), failed));
+            requests.add(
+                    new Request("%032x".formatted(i + 1), second, millis, ENVIRONMENTS.get(random.nextInt(2)), failed));
         }
     }
 
@@ -46,7 +47,8 @@ final class KnownTelemetry {
     List<Request> between(long from, long to, String environment) {
         return requests.stream()
                 .filter(request -> request.second() >= from && request.second() < to)
-                .filter(request -> environment.isEmpty() || request.environment().equals(environment))
+                .filter(request ->
+                        environment.isEmpty() || request.environment().equals(environment))
                 .toList();
     }
 
@@ -58,13 +60,24 @@ final class KnownTelemetry {
     void send(LocalHttp http) throws IOException, InterruptedException {
         for (String environment : ENVIRONMENTS) {
             List<Request> own = between(start, start + SECONDS, environment);
-            post(http, "Spans", "traces", "shop", environment, join(own, one -> span(one, 1, 2) + "," + span(one, 2, 3)));
+            post(
+                    http,
+                    "Spans",
+                    "traces",
+                    "shop",
+                    environment,
+                    join(own, one -> span(one, 1, 2) + "," + span(one, 2, 3)));
             post(http, "Spans", "traces", "payments", environment, join(own, one -> span(one, 3, 2)));
             post(http, "Logs", "logs", "shop", environment, join(own, KnownTelemetry::line));
             String points = join(
-                    IntStream.range(0, SECONDS / 60).mapToObj(minute -> start + 60L * minute + 30).toList(),
-                    second -> "{'timeUnixNano':'%d000000000','asInt':'%d'}".formatted(second, depth(environment, second)));
-            String others = join(IntStream.range(0, 40).boxed().toList(), n -> gauge("A.filler" + n, "{'timeUnixNano':'%d000000000','asInt':'1'}".formatted(start)));
+                    IntStream.range(0, SECONDS / 60)
+                            .mapToObj(minute -> start + 60L * minute + 30)
+                            .toList(),
+                    second -> "{'timeUnixNano':'%d000000000','asInt':'%d'}"
+                            .formatted(second, depth(environment, second)));
+            String others = join(
+                    IntStream.range(0, 40).boxed().toList(),
+                    n -> gauge("A.filler" + n, "{'timeUnixNano':'%d000000000','asInt':'1'}".formatted(start)));
             post(http, "Metrics", "metrics", "shop", environment, gauge("Queue.depth", points) + "," + others);
         }
     }
@@ -72,9 +85,21 @@ final class KnownTelemetry {
     /** Sends so many spans of the service {@code bulk}, evenly over two minutes. */
     static void sendBulk(LocalHttp http, long startSecond, int spans) throws IOException, InterruptedException {
         for (int first = 0; first < spans; first += 10_000) {
-            post(http, "Spans", "traces", "bulk", "prod", join(
-                    IntStream.range(first, Math.min(spans, first + 10_000)).boxed().toList(),
-                    n -> span(new Request("b%031x".formatted(n), startSecond + 120L * n / spans, 5, "prod", false), 1, 2)));
+            post(
+                    http,
+                    "Spans",
+                    "traces",
+                    "bulk",
+                    "prod",
+                    join(
+                            IntStream.range(first, Math.min(spans, first + 10_000))
+                                    .boxed()
+                                    .toList(),
+                            n -> span(
+                                    new Request(
+                                            "b%031x".formatted(n), startSecond + 120L * n / spans, 5, "prod", false),
+                                    1,
+                                    2)));
         }
     }
 
@@ -87,20 +112,32 @@ final class KnownTelemetry {
         long startNanos = request.second() * 1_000_000_000 + 100_000_000;
         long inset = (id - 1) * 1_000_000L;
         return "{'traceId':'%s','spanId':'%016x','parentSpanId':'%s','name':'buy','kind':%d,'startTimeUnixNano':'%d','endTimeUnixNano':'%d','status':{'code':%d}}"
-                .formatted(request.traceId(), id, id == 1 ? "" : "%016x".formatted(id - 1), kind, startNanos + inset,
-                        startNanos + request.millis() * 1_000_000L - inset, request.failed() ? 2 : 0);
+                .formatted(
+                        request.traceId(),
+                        id,
+                        id == 1 ? "" : "%016x".formatted(id - 1),
+                        kind,
+                        startNanos + inset,
+                        startNanos + request.millis() * 1_000_000L - inset,
+                        request.failed() ? 2 : 0);
     }
 
     private static String line(Request request) {
         return "{'timeUnixNano':'%d200000000','severityNumber':%d,'traceId':'%s','spanId':'%016x','body':{'stringValue':'%s'}}"
-                .formatted(request.second(), request.failed() ? 17 : 9, request.traceId(), 1, request.failed() ? "card declined" : "order placed");
+                .formatted(
+                        request.second(),
+                        request.failed() ? 17 : 9,
+                        request.traceId(),
+                        1,
+                        request.failed() ? "card declined" : "order placed");
     }
 
     private static String gauge(String name, String points) {
         return "{'name':'%s','gauge':{'dataPoints':[%s]}}".formatted(name, points);
     }
 
-    private static void post(LocalHttp http, String signal, String path, String service, String environment, String items)
+    private static void post(
+            LocalHttp http, String signal, String path, String service, String environment, String items)
             throws IOException, InterruptedException {
         String field = switch (path) {
             case "traces" -> "spans";

@@ -98,7 +98,10 @@ final class ReadingIT {
     }
 
     private void expectInView(String selector) {
-        expect("(({ top }) => top >= 0 && top < innerHeight - 100)(document.querySelector('" + selector + "').getBoundingClientRect())", true);
+        expect(
+                "(({ top }) => top >= 0 && top < innerHeight - 100)(document.querySelector('" + selector
+                        + "').getBoundingClientRect())",
+                true);
     }
 
     private void chooseRange(String range) {
@@ -128,7 +131,9 @@ final class ReadingIT {
         KnownTelemetry.sendBulk(http, start, 51_000);
         browser.go("#/service/bulk?compare=previous&start=" + (start + 50) + "&end=" + (start + 70));
         expectText(".figures", "Requests 51,000 Rate");
-        expect(texts(".widened") + ".match(/\\d\\d:\\d\\d:\\d\\d/g).slice(0, 2)", time(start) + "," + time(start + 120));
+        expect(
+                texts(".widened") + ".match(/\\d\\d:\\d\\d:\\d\\d/g).slice(0, 2)",
+                time(start) + "," + time(start + 120));
         expect(texts("#comparison") + ".match(/\\d\\d:\\d\\d:\\d\\d/g)", time(start - 120) + "," + time(start));
         picture("widened");
 
@@ -138,7 +143,8 @@ final class ReadingIT {
     }
 
     private static String time(long second) {
-        return DateTimeFormatter.ISO_LOCAL_TIME.format(Instant.ofEpochSecond(second).atOffset(ZoneOffset.UTC));
+        return DateTimeFormatter.ISO_LOCAL_TIME.format(
+                Instant.ofEpochSecond(second).atOffset(ZoneOffset.UTC));
     }
 
     @Test
@@ -155,7 +161,9 @@ final class ReadingIT {
         browser.go(browser.attribute("#service-map .node", "href"));
         for (String view : List.of("explore", "logs", "metrics")) {
             browser.click("main a[href^='#/" + view + "']");
-            expect("location.hash.split('?')[0] + document.querySelector('select[name=environment]').value", "#/" + view + "test");
+            expect(
+                    "location.hash.split('?')[0] + document.querySelector('select[name=environment]').value",
+                    "#/" + view + "test");
         }
     }
 
@@ -186,7 +194,9 @@ final class ReadingIT {
         browser.go("#/events?" + range);
         expectText("#time-range", ", no comparison here");
 
-        browser.script("replies.services = (real, { end }) => Date.parse(end) > arguments[0] ? real : undefined", known.outageStart * 1_000);
+        browser.script(
+                "replies.services = (real, { end }) => Date.parse(end) > arguments[0] ? real : undefined",
+                known.outageStart * 1_000);
         browser.go("#/service/shop?" + range);
         expectText("#comparison", "The earlier period could not be read: the disk failed");
     }
@@ -229,7 +239,9 @@ final class ReadingIT {
         browser.go("#/link/n1/n6?range=5m");
         expectText("#finding h2", "n6 → n1 has been degraded");
         expect(texts("#one-way tr"), "One way now n1 → n6 n6 → n1|Delay 1.00 ms 51.0 ms ◐ slower than usual");
-        expect("document.querySelector('[aria-label=\"Chart of n1 → n6, n6 → n1\"]').values.slice(1).join('|')", "0.001,0.001|0.051,0.051");
+        expect(
+                "document.querySelector('[aria-label=\"Chart of n1 → n6, n6 → n1\"]').values.slice(1).join('|')",
+                "0.001,0.001|0.051,0.051");
         picture("link");
         assertThat(browser.violations()).isEmpty();
     }

@@ -2,13 +2,13 @@ package io.gossamer.cluster.page;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.proto.Alert;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.bench.history.GeneratedHistory;
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.Alert;
 import io.gossamer.proto.PastIncident;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.storage.archive.HistoryArchive;
@@ -59,7 +59,11 @@ class ReportsPageIT extends ClusterTest {
                     .setFiringAt(Timestamps.fromMillis(start))
                     .setResolvedAt(Timestamps.fromMillis(start + 36_000))
                     .build();
-            PastIncident symptom = cause.toBuilder().setId("symptom").setSubject("checkout").setCauseId("cause").build();
+            PastIncident symptom = cause.toBuilder()
+                    .setId("symptom")
+                    .setSubject("checkout")
+                    .setCauseId("cause")
+                    .build();
             for (PastIncident alert : List.of(cause, symptom)) {
                 archive.incidents().put(start, alert.getId(), alert.toByteArray());
             }
@@ -94,7 +98,10 @@ class ReportsPageIT extends ClusterTest {
             assertThat(browser.script("return getComputedStyle(document.querySelector('.tiles')).display"))
                     .as("the content security policy allows the styles")
                     .isEqualTo("grid");
-            assertThat(browser.text("body")).as("incidents count as on their page").contains("2 incidents", "52 s");
+            assertThat(browser.text("body"))
+                    .as("incidents count as on their page")
+                    .contains("database", "52 s")
+                    .doesNotContain("checkout");
             browser.size(1100, 2000);
             browser.screenshot(shots.resolve("report.png"));
         }

@@ -23,9 +23,13 @@ class RestartOverviewIT extends ClusterTest {
         DaemonProcess node = mesh.add("n1", List.of(), Map.of()).start();
         mesh.awaitComplete(180);
         LocalHttp http = new LocalHttp(node.port(4));
-        String target = "{\"name\":\"gone\",\"everySeconds\":1,\"url\":\"http://127.0.0.1:%d/api/v1/gone\"}".formatted(node.port(4));
+        String target = "{\"name\":\"gone\",\"everySeconds\":1,\"url\":\"http://127.0.0.1:%d/api/v1/gone\"}"
+                .formatted(node.port(4));
         assertThat(http.post("/api/v1/add-target", target).statusCode()).isEqualTo(200);
-        Await.until("an incident", 120, () -> http.json("/api/v1/overview").get("incidentsOpen").getAsInt() == 1);
+        Await.until(
+                "an incident",
+                120,
+                () -> http.json("/api/v1/overview").get("incidentsOpen").getAsInt() == 1);
 
         node.terminate();
         node.exitCode(60);
@@ -38,8 +42,11 @@ class RestartOverviewIT extends ClusterTest {
             } catch (IOException starting) {
                 return false;
             }
-            return !overview.get("catchingUp").getAsBoolean();
+            if (overview.get("catchingUp").getAsBoolean()) {
+                return false;
+            }
+            assertThat(overview.get("incidentsOpen").getAsInt()).isEqualTo(1);
+            return true;
         });
-        assertThat(http.json("/api/v1/overview").get("incidentsOpen").getAsInt()).isEqualTo(1);
     }
 }

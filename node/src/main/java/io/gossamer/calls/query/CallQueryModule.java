@@ -1,6 +1,5 @@
 package io.gossamer.calls.query;
 
-import io.gossamer.proto.QueryCoverage;
 import io.gossamer.calls.CallsModule;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
@@ -24,6 +23,7 @@ import io.gossamer.proto.CallsReply;
 import io.gossamer.proto.CallsRequest;
 import io.gossamer.proto.LocalCallsReply;
 import io.gossamer.proto.LocalCallsRequest;
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ServiceStatsReply;
 import io.gossamer.proto.ServiceStatsRequest;
 import java.time.Duration;
@@ -150,8 +150,11 @@ public final class CallQueryModule implements NodeModule {
                         fine ? CallLimits.FINE_STEP_MILLIS : stepOf(range).toMillis())
                 .build();
         return ask(over(range).build())
-                .thenCompose(replies -> readers.submit(() ->
-                        new MapCalls(replies, stepped, widened(range), request -> ask(request).join())));
+                .thenCompose(replies -> readers.submit(() -> new MapCalls(
+                        replies,
+                        stepped,
+                        widened(range),
+                        request -> ask(request).join())));
     }
 
     private Optional<QueryCoverage.Widened> widened(TimeRange range) {

@@ -1,13 +1,12 @@
 package io.gossamer.calls.query;
 
-import io.gossamer.proto.QueryCoverage;
-import java.util.Optional;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.inventory.MeasuredCalls;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.DependencyHistoryReply;
 import io.gossamer.proto.LocalCallsReply;
 import io.gossamer.proto.LocalCallsRequest;
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.RequestStats;
 import io.gossamer.proto.ServiceDependency;
 import io.gossamer.proto.ServiceDependencyLink;
@@ -17,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 

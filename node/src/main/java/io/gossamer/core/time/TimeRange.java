@@ -1,15 +1,15 @@
 package io.gossamer.core.time;
 
-import com.google.protobuf.util.Timestamps;
-import io.gossamer.proto.QueryCoverage;
-import java.util.Optional;
 import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.text.Times;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.Optional;
 
 /** A period in Unix nanoseconds; the end is exclusive. */
 public record TimeRange(long fromNanos, long toNanos) {

@@ -1,6 +1,5 @@
 package io.gossamer.daemon.status;
 
-import io.gossamer.model.RaftView;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.module.NodeContext;
@@ -8,6 +7,7 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.diagnosis.DiagnosisModule;
+import io.gossamer.model.RaftView;
 import io.gossamer.network.links.LinkTotals;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.network.targets.TargetsModule;
@@ -98,7 +98,9 @@ public final class OverviewModule implements NodeModule {
     /** The alerts are replicated state, which a node that has just started has yet to replay or receive. */
     private boolean hasCaughtUp() {
         RaftView raft = replication.consensus().view();
-        if (raft.leader().isPresent() && raft.role() != RaftView.Role.CANDIDATE && raft.appliedIndex() >= raft.commitIndex()) {
+        if (raft.leader().isPresent()
+                && raft.role() != RaftView.Role.CANDIDATE
+                && raft.appliedIndex() >= raft.commitIndex()) {
             caughtUp = true;
         }
         return caughtUp;

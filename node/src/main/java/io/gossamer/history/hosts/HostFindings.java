@@ -41,7 +41,8 @@ public final class HostFindings {
             highValues(shortage, samples).forEach((subject, points) -> {
                 OptionalDouble normal = median(usual, subject);
                 double threshold = threshold(shortage, normal.orElse(0));
-                points.removeIf(point -> point.value() < threshold && !(lasting && point.value() >= shortage.severe / 2));
+                points.removeIf(
+                        point -> point.value() < threshold && !(lasting && point.value() >= shortage.severe / 2));
                 if (!points.isEmpty()) {
                     findings.add(finding(node, shortage, subject, points, normal, samples.size()));
                 }

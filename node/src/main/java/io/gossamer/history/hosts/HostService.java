@@ -105,7 +105,8 @@ final class HostService implements HostEvidence {
                 .addAllFindings(HostFindings.of(
                         copy.origin().getName(),
                         HostSampleFeed.samples(copy, range, step(range, STEPS_MAX)),
-                        HostSampleFeed.samples(copy, baseline, HostLog.PERIOD_MILLIS), true))
+                        HostSampleFeed.samples(copy, baseline, HostLog.PERIOD_MILLIS),
+                        true))
                 .build();
     }
 
@@ -213,7 +214,8 @@ final class HostService implements HostEvidence {
                 .setSince(range.since())
                 .setUntil(range.until())
                 .setBaselineSince(baseline.since())
-                .setBaselineUntil(baseline.until()).setLasting(lasting)
+                .setBaselineUntil(baseline.until())
+                .setLasting(lasting)
                 .build();
         return fanout.each(
                         peers,

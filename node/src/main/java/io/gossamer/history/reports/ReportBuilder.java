@@ -1,8 +1,5 @@
 package io.gossamer.history.reports;
 
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.Set;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.control.AlertTexts;
 import io.gossamer.control.Quotations;
@@ -29,10 +26,13 @@ import io.gossamer.proto.SeriesSums;
 import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.text.Escape;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;

@@ -1,10 +1,9 @@
 package io.gossamer.network.links;
 
-import java.util.Locale;
-import io.gossamer.model.DelayRise;
 import io.gossamer.aggregate.link.WilsonInterval;
 import io.gossamer.linkstate.BandScale;
 import io.gossamer.linkstate.LinkRow;
+import io.gossamer.model.DelayRise;
 import io.gossamer.model.LinkState;
 import io.gossamer.model.LinkSummary;
 import io.gossamer.model.PathClass;
@@ -15,6 +14,7 @@ import io.gossamer.network.measure.delay.ReceiveStamp;
 import io.gossamer.proto.ClassFate;
 import io.gossamer.proto.LinkMeasures;
 import io.gossamer.proto.PathMtu;
+import java.util.Locale;
 import java.util.Optional;
 
 /** Summaries and bands as the API says them: seconds and ratios, what is not known left out. */
@@ -59,7 +59,11 @@ public final class LinkMeasuresWords {
         long forward = switch (summary.traits().rise()) {
             case FORWARD -> bothNanos - usual;
             case REVERSE -> usual;
-            case BOTH, UNKNOWN -> summary.detail().oneWay().map(delays -> Math.min(bothNanos, delays.forwardNanos())).orElse(bothNanos / 2);
+            case BOTH, UNKNOWN ->
+                summary.detail()
+                        .oneWay()
+                        .map(delays -> Math.min(bothNanos, delays.forwardNanos()))
+                        .orElse(bothNanos / 2);
         };
         measures.setForwardSeconds(forward / NANOS).setReverseSeconds((bothNanos - forward) / NANOS);
     }

@@ -61,7 +61,10 @@ final class MatrixColumns {
         column("max", (cell, measures) -> decimal(measures.hasRttMaxSeconds(), measures.getRttMaxSeconds(), 1e6));
         column("ipdv", (cell, measures) -> decimal(measures.hasIpdvP50Seconds(), measures.getIpdvP50Seconds(), 1e6));
         column("oneWay", (cell, measures) -> decimal(measures.hasForwardSeconds(), measures.getForwardSeconds(), 1e6));
-        column("slower", (cell, measures) -> json.append(measures.hasSlower() ? HttpReply.quoted(measures.getSlower()) : "null"));
+        column(
+                "slower",
+                (cell, measures) ->
+                        json.append(measures.hasSlower() ? HttpReply.quoted(measures.getSlower()) : "null"));
         column("impaired", (cell, measures) -> json.append(measures.getSelfImpaired() ? 1 : 0));
         json.append(",\"leftOut\":").append(Math.max(0, matrix.getCellsCount() - CELLS_MAX));
         json.append(",\"unreached\":[");

@@ -1,6 +1,5 @@
 package io.gossamer.telemetry.query;
 
-import java.util.ArrayList;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ShardReply;
@@ -8,6 +7,7 @@ import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.SpanRecord;
 import io.grpc.Context;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -163,8 +163,10 @@ public final class QueryRun {
     }
 
     public QueryCoverage coverage() {
-        QueryCoverage.Builder coverage =
-                QueryCoverage.newBuilder().setAsked(asked.size()).addAllWarnings(warnings).addAllWidened(widened);
+        QueryCoverage.Builder coverage = QueryCoverage.newBuilder()
+                .setAsked(asked.size())
+                .addAllWarnings(warnings)
+                .addAllWidened(widened);
         missing.forEach(
                 (node, reason) -> coverage.addMissingBuilder().setNode(node).setReason(reason));
         return coverage.build();

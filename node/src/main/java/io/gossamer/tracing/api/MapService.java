@@ -1,6 +1,5 @@
 package io.gossamer.tracing.api;
 
-import io.gossamer.proto.QueryCoverage;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.inventory.MeasuredCalls;
@@ -9,6 +8,7 @@ import io.gossamer.inventory.ProgramMap;
 import io.gossamer.proto.DependencyHistoryReply;
 import io.gossamer.proto.DependencyHistoryRequest;
 import io.gossamer.proto.HostPrograms;
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ServerCoverageReply;
 import io.gossamer.proto.ServiceDependenciesReply;
 import io.gossamer.proto.ServiceDependency;

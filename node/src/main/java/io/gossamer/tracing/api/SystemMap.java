@@ -237,7 +237,8 @@ final class SystemMap {
                 .toList();
         return fromSpans.getCoverage().toBuilder()
                 .addAllWarnings(calls.map(found -> found.warnings(missing)).orElse(List.of()))
-                .addAllWidened(calls.filter(found -> !pairs.isEmpty()).flatMap(MeasuredCalls::widened).stream().toList())
+                .addAllWidened(calls.filter(found -> !pairs.isEmpty()).flatMap(MeasuredCalls::widened).stream()
+                        .toList())
                 .build();
     }
 

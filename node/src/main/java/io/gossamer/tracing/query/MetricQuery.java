@@ -1,6 +1,5 @@
 package io.gossamer.tracing.query;
 
-import io.gossamer.storage.trace.Deployment;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.AppMetric;
 import io.gossamer.proto.AppMetricSeries;
@@ -9,6 +8,7 @@ import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.Deployment;
 import io.gossamer.storage.trace.internal.MetricSource;
 import io.gossamer.telemetry.query.QueryRun;
 import java.util.ArrayList;
@@ -88,7 +88,8 @@ final class MetricQuery {
         Deployment filter = new Deployment(wanted.getEnvironment(), wanted.getNamespace(), "", "");
         store.series(name -> wanted.getName().isEmpty() || wanted.getName().equals(name), series -> {
             if ((!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service()))
-                    || !Deployment.of(key -> series.resource().getOrDefault(key, "")).matches(filter)) {
+                    || !Deployment.of(key -> series.resource().getOrDefault(key, ""))
+                            .matches(filter)) {
                 return;
             }
             AppMetric metric = AppMetric.newBuilder()

@@ -1,6 +1,5 @@
 package io.gossamer.tracing.query;
 
-import java.time.Duration;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.LinkImpactReply;
@@ -23,6 +22,7 @@ import io.gossamer.telemetry.query.QueryRun;
 import io.gossamer.telemetry.spans.SpanNode;
 import io.gossamer.text.Escape;
 import io.gossamer.tracing.blame.RemoteCall;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -298,7 +298,8 @@ public final class ServiceQueries {
         return exact.read(run, range);
     }
 
-    private CallGraph pair(QueryRun run, SpanCounts counts, Deployment filter, UnavailableServices unavailable, long nowNanos) {
+    private CallGraph pair(
+            QueryRun run, SpanCounts counts, Deployment filter, UnavailableServices unavailable, long nowNanos) {
         if (counts.total() > pairedSpansMax) {
             counts.widen();
         }

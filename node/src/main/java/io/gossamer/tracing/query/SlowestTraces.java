@@ -1,11 +1,11 @@
 package io.gossamer.tracing.query;
 
-import io.gossamer.telemetry.query.QueryRun;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.proto.ShardRequest.Find;
 import io.gossamer.proto.TraceQlMatch;
 import io.gossamer.storage.trace.SpanRecord;
 import io.gossamer.storage.trace.TraceId;
+import io.gossamer.telemetry.query.QueryRun;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -52,7 +52,8 @@ final class SlowestTraces {
                 break;
             }
             if (run.isOverdue()) {
-                run.warn("There may be slower traces, because the search ran out of time. Narrow the filter or the range.");
+                run.warn(
+                        "There may be slower traces, because the search ran out of time. Narrow the filter or the range.");
                 break;
             }
             ceiling = complete ? threshold : ceiling;
@@ -60,7 +61,8 @@ final class SlowestTraces {
         }
         return found.values().stream()
                 .map(Found::match)
-                .sorted(Comparator.comparingDouble((TraceQlMatch match) -> -match.getSummary().getDurationSeconds())
+                .sorted(Comparator.comparingDouble(
+                                (TraceQlMatch match) -> -match.getSummary().getDurationSeconds())
                         .thenComparing(match -> match.getSummary().getTraceId()))
                 .limit(limit)
                 .toList();
@@ -70,7 +72,9 @@ final class SlowestTraces {
     private boolean search(long thresholdNanos, Function<List<AssembledTrace>, Map<TraceId, TraceQlMatch>> select) {
         List<Find> all = new ArrayList<>(conditions);
         if (thresholdNanos > 0) {
-            all.addFirst(Find.newBuilder().setTraceql("duration > " + thresholdNanos + "ns").build());
+            all.addFirst(Find.newBuilder()
+                    .setTraceql("duration > " + thresholdNanos + "ns")
+                    .build());
         }
         return TraceSearch.page(run, all, range, PAGE_FACTOR * limit, "", traces -> {
                     Map<TraceId, TraceQlMatch> matches = select.apply(traces);

@@ -1,8 +1,7 @@
 package io.gossamer.tracing.query;
 
-import io.gossamer.proto.QueryCoverage;
-import java.util.Optional;
 import io.gossamer.core.time.TimeRange;
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.telemetry.query.QueryRun;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;

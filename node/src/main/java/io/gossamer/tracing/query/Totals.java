@@ -163,8 +163,8 @@ public final class Totals {
     void add(TraceId trace, SpanNode span) {
         noteDeployment(span.deployment);
         if (span.deployment.matches(filter)) {
-            for (RequestTally row : requestRows(
-                    span.service, span.operation, span.isEntry(), span.startNanos / seriesUnitNanos)) {
+            for (RequestTally row :
+                    requestRows(span.service, span.operation, span.isEntry(), span.startNanos / seriesUnitNanos)) {
                 row.add(trace, span.host, span.durationNanos, span.error);
             }
         }

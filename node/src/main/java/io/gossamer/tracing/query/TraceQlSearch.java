@@ -71,8 +71,8 @@ final class TraceQlSearch {
     }
 
     TraceQlReply.Builder slowest(int limit, int spansPerSet) {
-        List<TraceQlMatch> slowest = new SlowestTraces(run, conditions, searched, limit)
-                .find(traces -> select(traces, spansPerSet));
+        List<TraceQlMatch> slowest =
+                new SlowestTraces(run, conditions, searched, limit).find(traces -> select(traces, spansPerSet));
         matcher.warnings().forEach(run::warn);
         return TraceQlReply.newBuilder().setType("search").addAllTraces(slowest);
     }

@@ -287,8 +287,9 @@ public final class TraceQueries implements StoreQueries {
         List<String> ends = Stream.of(request.getFrom(), request.getTo())
                 .filter(end -> !end.isEmpty())
                 .toList();
-        return run(run ->
-                services.crossings(run, ends, range, wallMillis.getAsLong() * 1_000_000).setCoverage(run.coverage()).build());
+        return run(run -> services.crossings(run, ends, range, wallMillis.getAsLong() * 1_000_000)
+                .setCoverage(run.coverage())
+                .build());
     }
 
     public AppMetricsReply appMetrics(AppMetricsRequest request) {

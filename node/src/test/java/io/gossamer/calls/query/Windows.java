@@ -1,6 +1,5 @@
 package io.gossamer.calls.query;
 
-import java.util.Optional;
 import io.gossamer.inventory.MeasuredCalls;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.promql.model.MemorySource;
@@ -13,6 +12,7 @@ import io.gossamer.time.ManualClock;
 import io.gossamer.topology.CallTotals;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 

@@ -31,7 +31,9 @@ class HostFindingsTest {
         List<HostSample> severe = samples("cpu_pressure: 0.81", "cpu_pressure: 0.81", "cpu_pressure: 0.81");
         List<HostSample> mild = samples("cpu_pressure: 0.3", "cpu_pressure: 0.3", "cpu_pressure: 0.3");
 
-        assertThat(HostFindings.of("n1", severe, severe, true)).extracting(HostFinding::getKind).containsExactly("cpu");
+        assertThat(HostFindings.of("n1", severe, severe, true))
+                .extracting(HostFinding::getKind)
+                .containsExactly("cpu");
         assertThat(HostFindings.of("n1", severe, severe)).isEmpty();
         assertThat(HostFindings.of("n1", mild, mild, true)).isEmpty();
     }

@@ -40,7 +40,12 @@ final class OneWayMeasuresTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FORWARD, forward, 0.051, 0.001", "REVERSE, reverse, 0.001, 0.051", "BOTH, both, 0.026, 0.026", "UNKNOWN, '', 0.026, 0.026"})
+    @CsvSource({
+        "FORWARD, forward, 0.051, 0.001",
+        "REVERSE, reverse, 0.001, 0.051",
+        "BOTH, both, 0.026, 0.026",
+        "UNKNOWN, '', 0.026, 0.026"
+    })
     void anAddedDelayGoesToTheSlowerWay(DelayRise rise, String slower, double forward, double reverse) {
         assertThat(measures(rise, true))
                 .extracting(LinkMeasures::getSlower, LinkMeasures::getForwardSeconds, LinkMeasures::getReverseSeconds)

@@ -212,13 +212,14 @@ final class ServiceStatsPropertyTest {
         for (int pairedSpansMax : List.of(0, 1_000_000)) {
             ServiceStatsReply reply = mesh.stats(request, pairedSpansMax);
             List<Held> matching = inMinutes.stream()
-                    .filter(held -> pairedSpansMax == 0 || new TimeRange(from, to).contains(held.span().startNanos()))
+                    .filter(held -> pairedSpansMax == 0
+                            || new TimeRange(from, to).contains(held.span().startNanos()))
                     .toList();
-        List<Held> requests = matching.stream()
-                .filter(held -> held.span().parentId() == 0
-                        || Set.of(SpanKind.SPAN_KIND_SERVER, SpanKind.SPAN_KIND_CONSUMER)
-                                .contains(held.span().kind()))
-                .toList();
+            List<Held> requests = matching.stream()
+                    .filter(held -> held.span().parentId() == 0
+                            || Set.of(SpanKind.SPAN_KIND_SERVER, SpanKind.SPAN_KIND_CONSUMER)
+                                    .contains(held.span().kind()))
+                    .toList();
             long step = reply.getStepSeconds();
             String what = when + ", pairing up to " + pairedSpansMax + ", " + request;
             assertThat(reply.getCoverage().getMissingList()).as(what).isEmpty();

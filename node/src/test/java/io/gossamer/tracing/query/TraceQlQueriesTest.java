@@ -3,10 +3,6 @@ package io.gossamer.tracing.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.LongUnaryOperator;
-import java.util.Comparator;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
@@ -42,10 +38,12 @@ import io.opentelemetry.proto.trace.v1.Span;
 import io.opentelemetry.proto.trace.v1.Status;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.data.Percentage;
@@ -53,6 +51,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the random comparison does not reach: limits, gaps, verdicts, completion, and the {@code attributes} filters. */
 class TraceQlQueriesTest {
@@ -119,10 +119,13 @@ class TraceQlQueriesTest {
             case "shuffled" -> trace * 7_919 % 1_009 + 1;
             default -> trace == 3 ? 2_000 : 1_000;
         };
-        store(1, 1_000, trace -> span(trace)
-                .setName(trace % 2 == 0 ? "even" : "odd")
-                .setStartTimeUnixNano(START + trace * 1_000)
-                .setEndTimeUnixNano(START + (trace + micros.applyAsLong(trace)) * 1_000));
+        store(
+                1,
+                1_000,
+                trace -> span(trace)
+                        .setName(trace % 2 == 0 ? "even" : "odd")
+                        .setStartTimeUnixNano(START + trace * 1_000)
+                        .setEndTimeUnixNano(START + (trace + micros.applyAsLong(trace)) * 1_000));
 
         TraceQlReply reply = traceQl.run(TraceQlRequest.newBuilder()
                 .setQ("{ name = \"odd\" }")

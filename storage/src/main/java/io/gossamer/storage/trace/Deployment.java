@@ -1,8 +1,8 @@
 package io.gossamer.storage.trace;
 
-import java.util.function.UnaryOperator;
 import io.opentelemetry.proto.common.v1.KeyValue;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Where a service runs, from its resource attributes. A value that is not known is empty. */
 public record Deployment(String environment, String namespace, String version, String zone) {

@@ -58,8 +58,10 @@ public final class ReportLayout {
                         " · ",
                         period(report),
                         report.getScope(),
-                        report.getNodes() == 0 ? "no links" : Figures.count(report.getNodes(), "node") + ", "
-                                + Figures.count(report.getOverall().getLinks(), "link"))));
+                        report.getNodes() == 0
+                                ? "no links"
+                                : Figures.count(report.getNodes(), "node") + ", "
+                                        + Figures.count(report.getOverall().getLinks(), "link"))));
         blocks.add(new Block.Notice(summary(report), Ink.TEXT));
         if (report.getUnreachedCount() > 0) {
             blocks.add(new Block.Notice(
