@@ -31,11 +31,12 @@ final class PagePack {
             "txt", "text/plain; charset=utf-8",
             "json", "application/json; charset=utf-8");
 
-    private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^ *+(?:/\\*\\* (?:(?!\\*/).)*+\\*/|// .*)$");
+    /** Indentation, a comment that fills a line, or a JSDoc comment. */
+    private static final Pattern UNSHIPPED = Pattern.compile("(?m)^ *+// .*$|^ ++|(?s:/\\*\\*\\s.*?\\*/) ?");
 
     private PagePack() {}
 
-    /** A file as browsers get it. Our own scripts lose the comments that fill one line, and keep their line numbers. */
+    /** A file as browsers get it. Our own scripts lose their indentation and most comments, and keep their line numbers. */
     static byte[] shipped(Path file) throws IOException {
         String name = file.toString().replace('\\', '/');
         if (name.endsWith("/vendor/preact-hooks.mjs")) {
@@ -45,7 +46,10 @@ final class PagePack {
                     .getBytes(StandardCharsets.UTF_8);
         }
         return name.endsWith(".js") && !name.contains("/vendor/")
-                ? COMMENT_LINE.matcher(Files.readString(file)).replaceAll("").getBytes(StandardCharsets.UTF_8)
+                ? UNSHIPPED
+                        .matcher(Files.readString(file))
+                        .replaceAll(found -> found.group().replaceAll("[^\\n]", ""))
+                        .getBytes(StandardCharsets.UTF_8)
                 : Files.readAllBytes(file);
     }
 
