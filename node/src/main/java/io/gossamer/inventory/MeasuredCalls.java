@@ -1,9 +1,11 @@
 package io.gossamer.inventory;
 
 import io.gossamer.proto.DependencyHistoryReply;
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ServiceDependency;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /** The calls that packets show in a time range. The service map decides which pairs make one edge. */
@@ -23,6 +25,9 @@ public interface MeasuredCalls {
 
     /** Asks the nodes for these pairs' calls over time. Blocks. */
     DependencyHistoryReply.Builder history(Collection<Pair> pairs);
+
+    /** The period that the figures cover, if it is wider than the range. */
+    Optional<QueryCoverage.Widened> widened();
 
     /** Sentences about what the figures lack, except that these nodes did not answer. */
     List<String> warnings(Collection<String> knownMissing);

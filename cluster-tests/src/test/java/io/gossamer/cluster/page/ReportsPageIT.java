@@ -8,6 +8,7 @@ import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.model.LinkId;
 import io.gossamer.model.NodeId;
+import io.gossamer.proto.Alert;
 import io.gossamer.proto.PastIncident;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.storage.archive.HistoryArchive;
@@ -51,6 +52,21 @@ class ReportsPageIT extends ClusterTest {
                                     .setResolvedAt(Timestamps.fromMillis(start + 3_600_000))
                                     .build()
                                     .toByteArray());
+            PastIncident cause = PastIncident.newBuilder()
+                    .setId("cause")
+                    .setSubject("database")
+                    .setAlert(Alert.newBuilder().setPendingAt(Timestamps.fromMillis(start - 16_000)))
+                    .setFiringAt(Timestamps.fromMillis(start))
+                    .setResolvedAt(Timestamps.fromMillis(start + 36_000))
+                    .build();
+            PastIncident symptom = cause.toBuilder()
+                    .setId("symptom")
+                    .setSubject("checkout")
+                    .setCauseId("cause")
+                    .build();
+            for (PastIncident alert : List.of(cause, symptom)) {
+                archive.incidents().put(start, alert.getId(), alert.toByteArray());
+            }
         }
         node.start();
         mesh.awaitComplete(180);
@@ -82,6 +98,10 @@ class ReportsPageIT extends ClusterTest {
             assertThat(browser.script("return getComputedStyle(document.querySelector('.tiles')).display"))
                     .as("the content security policy allows the styles")
                     .isEqualTo("grid");
+            assertThat(browser.text("body"))
+                    .as("incidents count as on their page")
+                    .contains("database", "52 s")
+                    .doesNotContain("checkout");
             browser.size(1100, 2000);
             browser.screenshot(shots.resolve("report.png"));
         }

@@ -7,6 +7,7 @@ import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.trace.SpanRecord;
 import io.grpc.Context;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -36,6 +37,7 @@ public final class QueryRun {
     private final Set<String> asked = new HashSet<>();
     private final Map<String, String> missing = new TreeMap<>();
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final List<QueryCoverage.Widened> widened = new ArrayList<>();
     private long roundBytes;
 
     public QueryRun(Shards shards, ReadBudget memory, LongSupplier nanoTime) {
@@ -152,13 +154,19 @@ public final class QueryRun {
         }
     }
 
+    public void addWidened(QueryCoverage.Widened period) {
+        widened.add(period);
+    }
+
     public Set<String> missingNodes() {
         return Set.copyOf(missing.keySet());
     }
 
     public QueryCoverage coverage() {
-        QueryCoverage.Builder coverage =
-                QueryCoverage.newBuilder().setAsked(asked.size()).addAllWarnings(warnings);
+        QueryCoverage.Builder coverage = QueryCoverage.newBuilder()
+                .setAsked(asked.size())
+                .addAllWarnings(warnings)
+                .addAllWidened(widened);
         missing.forEach(
                 (node, reason) -> coverage.addMissingBuilder().setNode(node).setReason(reason));
         return coverage.build();

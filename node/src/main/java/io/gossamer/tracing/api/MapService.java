@@ -8,6 +8,7 @@ import io.gossamer.inventory.ProgramMap;
 import io.gossamer.proto.DependencyHistoryReply;
 import io.gossamer.proto.DependencyHistoryRequest;
 import io.gossamer.proto.HostPrograms;
+import io.gossamer.proto.QueryCoverage;
 import io.gossamer.proto.ServerCoverageReply;
 import io.gossamer.proto.ServiceDependenciesReply;
 import io.gossamer.proto.ServiceDependency;
@@ -87,7 +88,13 @@ final class MapService {
                 : pairs.isEmpty()
                         ? DependencyHistoryReply.newBuilder()
                         : all.calls().orElseThrow().history(pairs);
-        return reply.setCoverage(all.map().coverage()).build();
+        QueryCoverage coverage = all.map().coverage();
+        return reply.setCoverage(coverage.toBuilder()
+                        .clearWidened()
+                        .addAllWidened(coverage.getWidenedList().stream()
+                                .filter(period -> period.getSource().equals("packets") == traced.isEmpty())
+                                .toList()))
+                .build();
     }
 
     private static ProgramMap noPrograms() {

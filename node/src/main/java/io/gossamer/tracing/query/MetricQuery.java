@@ -8,6 +8,7 @@ import io.gossamer.proto.AppMetricsRequest;
 import io.gossamer.proto.ShardReply;
 import io.gossamer.proto.ShardRequest;
 import io.gossamer.storage.database.StorageException;
+import io.gossamer.storage.trace.Deployment;
 import io.gossamer.storage.trace.internal.MetricSource;
 import io.gossamer.telemetry.query.QueryRun;
 import java.util.ArrayList;
@@ -84,8 +85,11 @@ final class MetricQuery {
         store.warning().ifPresent(warnings::add);
         List<Map<String, String>> senders = new ArrayList<>();
         AtomicLong listBytes = new AtomicLong();
+        Deployment filter = new Deployment(wanted.getEnvironment(), wanted.getNamespace(), "", "");
         store.series(name -> wanted.getName().isEmpty() || wanted.getName().equals(name), series -> {
-            if (!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service())) {
+            if ((!wanted.getService().isEmpty() && !wanted.getService().equalsIgnoreCase(series.service()))
+                    || !Deployment.of(key -> series.resource().getOrDefault(key, ""))
+                            .matches(filter)) {
                 return;
             }
             AppMetric metric = AppMetric.newBuilder()

@@ -12,6 +12,7 @@ import io.gossamer.time.ManualClock;
 import io.gossamer.topology.CallTotals;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -77,6 +78,7 @@ public final class Windows {
         return new MapCalls(
                 ask(last(Duration.ofHours(1), clock), nodes),
                 last(Duration.ofHours(1), clock).setStepMillis(60_000).build(),
+                Optional.empty(),
                 request -> ask(request.toBuilder(), nodes));
     }
 
