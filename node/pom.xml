@@ -234,6 +234,12 @@
       <artifactId>kubernetes-model-core</artifactId>
     </dependency>
     <dependency>
+      <!-- Only the build uses it, to pack the web UI. -->
+      <groupId>com.google.javascript</groupId>
+      <artifactId>closure-compiler</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
       <groupId>com.ibm.icu</groupId>
       <artifactId>icu4j</artifactId>
     </dependency>
@@ -420,7 +426,8 @@
             <configuration>
               <target>
                 <delete dir="${project.build.outputDirectory}/page"/>
-                <java classname="io.gossamer.core.http.page.PagePack" classpath="${project.build.outputDirectory}" failonerror="true" fork="true" jvm="${java.home}/bin/java">
+                <java classname="io.gossamer.core.http.page.PagePack" classpathref="maven.compile.classpath" failonerror="true" fork="true" jvm="${java.home}/bin/java">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg file="${project.basedir}/src/main/page"/>
                   <arg file="${project.build.outputDirectory}/page"/>
                 </java>

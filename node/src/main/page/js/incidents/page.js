@@ -11,6 +11,7 @@ import { isFixed, presetOf, rangeOf } from "../time-range.js";
 import { Service, rate } from "../tracing/shared.js";
 import { clock, count, duration, percent } from "../words.js";
 import { Actions } from "./actions.js";
+import { Briefing } from "./briefing.js";
 import { Chain } from "./chain.js";
 import { servicesOf, useIncidentChanges } from "./changes.js";
 import { OnsetCharts } from "./charts.js";
@@ -83,6 +84,7 @@ function Incident({ incident, query, failure, reload }) {
       <div class="stack">
         <${OnsetCharts} incident=${incident} changes=${changes} range=${chartRange(incident, changes, range, query)} time=${time} />
         <${Evidence} incident=${incident} time=${time} />
+        <${Briefing} onset=${incident.onset} />
         <${Reasoning} reasoning=${incident.cause?.reasoning} />
         <${Examples} incident=${incident} time=${time} />
       </div>

@@ -25,6 +25,11 @@ final class FindingText {
 
     /** @param endMillis of the range */
     static String of(Finding finding, long endMillis) {
+        long fromMillis = finding instanceof Finding.OfCall each ? each.call().getFromMillis() : 0;
+        return clause(finding, endMillis) + (fromMillis == 0 ? "" : " (counted from " + time(fromMillis, endMillis) + ")");
+    }
+
+    private static String clause(Finding finding, long endMillis) {
         return switch (finding) {
             case Finding.Down down -> down(down.state(), endMillis);
             case Finding.Shortage each -> each.shortage().getSummary().replaceFirst("\\.$", "");

@@ -36,9 +36,10 @@ final class CallFigures {
      * @param calls by their two ends
      * @param blind the nodes whose calls are missing
      * @param whole whether any other call that is not listed did not occur
+     * @param fromMillis 0 unless the figures begin before the range
      */
-    private record Counted(Map<Call, CallPairStats> calls, Set<String> blind, boolean whole) {
-        static final Counted NOTHING = new Counted(Map.of(), Set.of(), false);
+    private record Counted(Map<Call, CallPairStats> calls, Set<String> blind, boolean whole, long fromMillis) {
+        static final Counted NOTHING = new Counted(Map.of(), Set.of(), false, 0);
     }
 
     /** The replies about the range, the usual time and its end. */
@@ -67,7 +68,7 @@ final class CallFigures {
             Set<Call> ends = new LinkedHashSet<>(now.calls().keySet());
             ends.addAll(usual.calls().keySet());
             for (Call pair : ends) {
-                Call.Builder call = pair.toBuilder();
+                Call.Builder call = pair.toBuilder().setFromMillis(now.fromMillis());
                 Optional.ofNullable(now.calls().get(pair))
                         .or(() ->
                                 Optional.of(CallPairStats.getDefaultInstance()).filter(none -> wouldList(now, pair)))
@@ -141,7 +142,7 @@ final class CallFigures {
         if (reply.getOmitted() > 0) {
             readings.lack(Gap.Kind.PARTIAL_SOURCE, "calls");
         }
-        return new Counted(calls, blind, reply.getOmitted() == 0);
+        return new Counted(calls, blind, reply.getOmitted() == 0, 0);
     }
 
     private Supplier<Counted> requests(TimeRange range) {
@@ -183,7 +184,13 @@ final class CallFigures {
 
     private Counted ofAllNodes(Map<Call, CallPairStats> calls, QueryCoverage coverage) {
         readings.lack(coverage);
-        return new Counted(calls, Set.of(), coverage.getMissingCount() == 0);
+        long fromMillis = coverage.getWidenedList().stream()
+                .filter(widened -> widened.getSource().equals("requests"))
+                .mapToLong(widened -> Timestamps.toMillis(widened.getStart()))
+                .filter(millis -> millis < periods.range().startMillis())
+                .findFirst()
+                .orElse(0);
+        return new Counted(calls, Set.of(), coverage.getMissingCount() == 0, fromMillis);
     }
 
     private static CallPairStats figures(RequestStats row) {

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -31,12 +30,9 @@ final class PagePack {
             "txt", "text/plain; charset=utf-8",
             "json", "application/json; charset=utf-8");
 
-    /** Indentation, a comment that fills a line, or a JSDoc comment. */
-    private static final Pattern UNSHIPPED = Pattern.compile("(?m)^ *+// .*$|^ ++|(?s:/\\*\\*\\s.*?\\*/) ?");
-
     private PagePack() {}
 
-    /** A file as browsers get it. Our own scripts lose their indentation and most comments, and keep their line numbers. */
+    /** A file as browsers get it. Our own scripts and style sheets lose their comments. */
     static byte[] shipped(Path file) throws IOException {
         String name = file.toString().replace('\\', '/');
         if (name.endsWith("/vendor/preact-hooks.mjs")) {
@@ -45,12 +41,12 @@ final class PagePack {
                     .replace("from\"preact\"", "from\"./preact.mjs\"")
                     .getBytes(StandardCharsets.UTF_8);
         }
-        return name.endsWith(".js") && !name.contains("/vendor/")
-                ? UNSHIPPED
-                        .matcher(Files.readString(file))
-                        .replaceAll(found -> found.group().replaceAll("[^\\n]", ""))
-                        .getBytes(StandardCharsets.UTF_8)
-                : Files.readAllBytes(file);
+        if (name.contains("/vendor/") || !(name.endsWith(".js") || name.endsWith(".css"))) {
+            return Files.readAllBytes(file);
+        }
+        String text = Files.readString(file);
+        return (name.endsWith(".js") ? ScriptMinifier.minify(name, text) : text.replaceAll("(?s)/\\*.*?\\*/", ""))
+                .getBytes(StandardCharsets.UTF_8);
     }
 
     /** Arguments: the directory of the page's files, and where the packed ones go. */
