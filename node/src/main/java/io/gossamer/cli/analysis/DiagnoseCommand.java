@@ -14,6 +14,7 @@ import io.gossamer.cli.output.Style;
 import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
 import io.gossamer.proto.AnalysisGrpc;
+import io.gossamer.proto.BriefingReply;
 import io.gossamer.proto.BriefingRequest;
 import io.gossamer.proto.BriefingsGrpc;
 import io.gossamer.proto.DiagnoseReply;
@@ -197,10 +198,11 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
     @Override
     protected void page(DiagnoseReply reply, Page page) {
         printCauses(reply, page);
-        if (reply.getBriefing().hasEnd()) {
-            BriefingPrinter.print(reply.getBriefing(), page.blank());
-        } else {
-            reply.getBriefing().getUnseenList().forEach(why -> page.line("There is no briefing: " + why));
+        BriefingReply briefing = reply.getBriefing();
+        if (briefing.hasUsualEnd() || briefing.getLinesCount() > 0) {
+            BriefingPrinter.print(briefing, page.blank());
+        } else if (!briefing.hasEnd()) {
+            briefing.getUnseenList().forEach(why -> page.line("There is no briefing: " + why));
         }
     }
 

@@ -107,7 +107,7 @@ final class CallChecks {
         double most = Math.max(usual.getPerSecond(), call.getLastPerSecond());
         return call.hasUsual()
                         && now.getCalls() >= (most > 0 ? CheckLimits.RATE_CALLS_MIN : CheckLimits.CALLS_MIN)
-                        && now.getPerSecond() >= CheckLimits.FACTOR * most
+                        && now.getPerSecond() > CheckLimits.FACTOR * most
                 ? Optional.of(new Finding.Busier(call, now.getPerSecond() - most))
                 : Optional.empty();
     }

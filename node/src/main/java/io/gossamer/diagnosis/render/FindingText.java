@@ -26,7 +26,8 @@ final class FindingText {
     /** @param endMillis of the range */
     static String of(Finding finding, long endMillis) {
         long fromMillis = finding instanceof Finding.OfCall each ? each.call().getFromMillis() : 0;
-        return clause(finding, endMillis) + (fromMillis == 0 ? "" : " (counted from " + time(fromMillis, endMillis) + ")");
+        return clause(finding, endMillis)
+                + (fromMillis == 0 ? "" : " (counted from " + time(fromMillis, endMillis) + ")");
     }
 
     private static String clause(Finding finding, long endMillis) {
@@ -170,6 +171,7 @@ final class FindingText {
         String exception = pattern.getException();
         return exception.isEmpty() || !text.endsWith(exception)
                 ? quote(text)
-                : quote(text.substring(0, text.length() - exception.length()).replaceFirst(": $", "")) + " with " + quote(exception);
+                : quote(text.substring(0, text.length() - exception.length()).replaceFirst(": $", "")) + " with "
+                        + quote(exception);
     }
 }

@@ -77,8 +77,11 @@ final class CallFigures {
                         .or(() -> Optional.of(CallPairStats.getDefaultInstance())
                                 .filter(none -> !usual.calls().isEmpty() && wouldList(usual, pair)))
                         .ifPresent(call::setUsual);
-                double lastPerSecond = last.calls().getOrDefault(pair, CallPairStats.getDefaultInstance()).getPerSecond();
-                calls.add(call.setLastPerSecond(Math.max(0, lastPerSecond - renamedPerSecond(pair, now, usual))).build());
+                double lastPerSecond = last.calls()
+                        .getOrDefault(pair, CallPairStats.getDefaultInstance())
+                        .getPerSecond();
+                calls.add(call.setLastPerSecond(Math.max(0, lastPerSecond - renamedPerSecond(pair, now, usual)))
+                        .build());
             }
         }
         return calls;

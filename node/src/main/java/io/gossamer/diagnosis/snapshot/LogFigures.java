@@ -20,7 +20,8 @@ final class LogFigures {
     private static final int PATTERNS_MAX = 1_000;
 
     /** The daemon writes about the trouble and is no part of it. The lines of access logs are counted as requests. */
-    private static final String QUERY = "{service_name=~\".+\", service_name!=\"gossamer\"} | http_response_status_code=\"\"";
+    private static final String QUERY =
+            "{service_name=~\".+\", service_name!=\"gossamer\"} | http_response_status_code=\"\"";
 
     private final Readings readings;
     private final Supplier<Optional<SummarizeLogsReply>> now;

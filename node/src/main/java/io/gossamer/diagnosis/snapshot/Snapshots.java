@@ -96,7 +96,7 @@ public final class Snapshots {
                         .setUntil(periods.range().until())
                         .setBaselineSince(periods.usual().since())
                         .setBaselineUntil(periods.usual().until())
-.setLasting(true)
+                        .setLasting(true)
                         .build());
     }
 

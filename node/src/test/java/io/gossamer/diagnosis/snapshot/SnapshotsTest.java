@@ -50,7 +50,8 @@ class SnapshotsTest {
 
     @Test
     void aCallerWhoseHostIsNotMeasuredIsNotSilent() {
-        BriefingReply briefing = brief(calls(Map.of("shop", 10)), calls(Map.of()).addUnobserved("web"));
+        BriefingReply briefing =
+                brief(calls(Map.of("shop", 10)), calls(Map.of()).addUnobserved("web"));
 
         assertThat(briefing.getLinesList()).isEmpty();
         assertThat(briefing.getUnseenList()).contains("the calls on web, which are not measured");
@@ -60,7 +61,8 @@ class SnapshotsTest {
     void aCallerWhoseNameBecomesKnownOrUnknownHasNotChanged() {
         assertThat(brief(calls(Map.of("web", 10)), calls(Map.of("shop", 10))).getLinesList())
                 .isEmpty();
-        assertThat(brief(calls(Map.of("shop", 10, "web", 1)), calls(Map.of("web", 2))).getLinesList())
+        assertThat(brief(calls(Map.of("shop", 10, "web", 1)), calls(Map.of("web", 2)))
+                        .getLinesList())
                 .isEmpty();
     }
 }
