@@ -8,6 +8,7 @@ import { LinkCharts, MeshCharts } from "../link-charts.js";
 import { Card } from "../parts.js";
 import { href, linkTo, nodeTo } from "../route.js";
 import { FAILING_RATIO } from "../tracing/shared.js";
+import { roundTrip } from "../words.js";
 import { RequestCharts } from "./request-charts.js";
 import { RuleSeries } from "./rule-series.js";
 import { TargetCharts } from "./target-charts.js";
@@ -40,7 +41,7 @@ export function OnsetCharts({ incident, changes, range, time }) {
     cards.push(card(`Probes of ${labels.target}` + (witness ? ` from ${witness}` : ""), "Open target", href("targets", [labels.target], time),
       html`<${TargetCharts} from=${witness} target=${labels.target} ...${common} />`));
   } else if (labels.from && labels.to) {
-    cards.push(card(`${labels.from} → ${labels.to}`, "Open link", linkTo(labels.from, labels.to, time), html`<${LinkCharts} from=${labels.from} to=${labels.to} ...${common} />`));
+    cards.push(card(roundTrip(labels.from, labels.to), "Open link", linkTo(labels.from, labels.to, time), html`<${LinkCharts} from=${labels.from} to=${labels.to} ...${common} />`));
   } else if (host && witness && GONE_RULES.includes(rule)) {
     cards.push(card(`Probes of ${host} from ${witness}`, "Open host", nodeTo(host, time), html`<${LinkCharts} from=${witness} to=${host} ...${common} />`));
   } else if (host && (cause?.kind === "host" || rule.startsWith("node_"))) {

@@ -2,6 +2,7 @@
 // Open incidents, worst first, and those that ended in the time range.
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
+import { overview } from "../live.js";
 import { Card, Empty, Filter, Heading, Refusal, Table, Unreached, number, wrapping } from "../parts.js";
 import { alertTo, href } from "../route.js";
 import { rangeOf, sinceUntil } from "../time-range.js";
@@ -44,7 +45,7 @@ export default function Incidents({ query }) {
   return html`<${Heading} title="Incidents" note="Alerts with a common cause are one incident"><${Filter} label="Filter incidents" query=${query} /><//>
     <${Refusal} failure=${failure ?? older.failure} /><${Unreached} nodes=${older.unreached} />
     ${data && (open.length ? html`<${List} title="Open" incidents=${open} />`
-      : html`<${Empty} title=${words ? "No open incident matches" : "No open incidents"}>
+      : html`<${Empty} title=${overview.value?.catchingUp ? "Open incidents are not known yet" : words ? "No open incident matches" : "No open incidents"}>
         ${unnotified && html`To be notified of the next one, <a href=${href("receivers")}>add a receiver</a>.`}<//>`)}
     ${ended.length > 0 && html`<${List} title="Resolved" incidents=${ended} />`}
     ${older.more && html`<p class="soft small">This range has more alerts than can be listed. Choose a shorter one to see the oldest.</p>`}`;
