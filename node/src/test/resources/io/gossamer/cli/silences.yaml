@@ -8,3 +8,5 @@ silences:
   createdBy: "ada"
   comment: "line is being replaced"
   expressions: []
+  alternatives: []
+  alertIds: []

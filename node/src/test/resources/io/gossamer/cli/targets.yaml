@@ -25,6 +25,8 @@ targets:
     note: ""
   options: {}
   labels: {}
+  version: ""
+  defaultTimeout: false
 - name: "shop"
   url: "https://shop.example.org/"
   from: "3 any"
@@ -87,6 +89,8 @@ targets:
     note: ""
   options: {}
   labels: {}
+  version: ""
+  defaultTimeout: false
 unreached: []
 total: 0
 answering: 0

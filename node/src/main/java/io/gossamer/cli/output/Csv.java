@@ -11,13 +11,27 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Messages of one type as flat lines (RFC 4180): a column for each field, nested names joined by a dot. The columns come
  * from the type, not from the values, so that they are the same every time; what is unknown is an empty field.
  */
 public final class Csv {
+    /** Their columns come last, also if their message is nested, so that the others keep their positions. */
+    private static final Set<String> LATER_FIELDS = Set.of(
+            "LinkMeasures.slower",
+            "LinkMeasures.forward_seconds",
+            "LinkMeasures.reverse_seconds",
+            "Silence.alternatives",
+            "Silence.alert_ids",
+            "TargetStatus.version",
+            "TargetStatus.default_timeout",
+            "QueryCoverage.widened");
+
     private final List<String> columns = new ArrayList<>();
+    private final List<String> laterColumns = new ArrayList<>();
     private final List<Map<String, String>> rows = new ArrayList<>();
 
     private Csv() {}
@@ -83,10 +97,12 @@ public final class Csv {
     }
 
     public String print() {
-        StringBuilder out = new StringBuilder(CsvLine.of(columns));
+        List<String> all =
+                Stream.concat(columns.stream(), laterColumns.stream()).toList();
+        StringBuilder out = new StringBuilder(CsvLine.of(all));
         for (Map<String, String> row : rows) {
             out.append(CsvLine.of(
-                    columns.stream().map(column -> row.getOrDefault(column, "")).toList()));
+                    all.stream().map(column -> row.getOrDefault(column, "")).toList()));
         }
         return out.toString();
     }
@@ -110,7 +126,7 @@ public final class Csv {
             if (nested && !field.getMessageType().equals(Timestamp.getDescriptor())) {
                 addColumns(name + ".", field.getMessageType());
             } else {
-                columns.add(name);
+                (LATER_FIELDS.contains(type.getName() + "." + field.getName()) ? laterColumns : columns).add(name);
             }
         }
     }
