@@ -171,10 +171,10 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
                 .setEnd(times.getEnd())
                 .setSnapshot(why);
         if (times.hasBaselineStart()) {
-            request.setUsualStart(times.getBaselineStart());
+            request.setBaselineStart(times.getBaselineStart());
         }
         if (times.hasBaselineEnd()) {
-            request.setUsualEnd(times.getBaselineEnd());
+            request.setBaselineEnd(times.getBaselineEnd());
         }
         try {
             reply.setBriefing(

@@ -36,17 +36,15 @@ record Periods(TimeRange range, TimeRange usual, boolean present) {
 
     static Periods of(BriefingRequest request, List<Incident> incidents, long nowMillis) {
         TimeRange asked = TimeRange.of(request.getStart(), request.getEnd(), MINUTE / 1e3, nowMillis);
-        if (asked.lengthMillis() > TimeRange.DAY_MILLIS) {
-            throw CallFailure.invalid("a briefing covers at most a day", "choose a shorter range");
-        }
         if (asked.startMillis() >= nowMillis) {
             throw CallFailure.invalid("the range lies in the future", "");
         }
         long step = nowMillis - asked.startMillis() <= FINE_MILLIS ? FINE_STEP_MILLIS : MINUTE;
-        long start = floor(asked.startMillis(), step);
         long end = Math.min(nowMillis, Math.ceilDiv(asked.endMillis(), step) * step);
-        TimeRange usual =
-                request.hasUsualStart() || request.hasUsualEnd() ? chosen(request, start) : before(start, incidents);
+        long start = floor(Math.max(asked.startMillis(), end - TimeRange.DAY_MILLIS), step);
+        TimeRange usual = request.hasBaselineStart() || request.hasBaselineEnd()
+                ? chosen(request, start)
+                : before(start, incidents);
         if (usual.overlapMillis(start, end) > 0) {
             throw CallFailure.invalid("the usual time overlaps the range", "let it end before the range begins");
         }
@@ -54,8 +52,8 @@ record Periods(TimeRange range, TimeRange usual, boolean present) {
     }
 
     private static TimeRange chosen(BriefingRequest request, long start) {
-        Timestamp end = request.hasUsualEnd() ? request.getUsualEnd() : Timestamps.fromMillis(start);
-        TimeRange asked = TimeRange.of(request.getUsualStart(), end, USUAL_MILLIS / 1e3, start);
+        Timestamp end = request.hasBaselineEnd() ? request.getBaselineEnd() : Timestamps.fromMillis(start);
+        TimeRange asked = TimeRange.of(request.getBaselineStart(), end, USUAL_MILLIS / 1e3, start);
         long from = Math.ceilDiv(asked.startMillis(), MINUTE) * MINUTE;
         long to = floor(asked.endMillis(), MINUTE);
         if (to <= from || to - from > TimeRange.DAY_MILLIS) {

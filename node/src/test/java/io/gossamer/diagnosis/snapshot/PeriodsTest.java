@@ -66,11 +66,11 @@ class PeriodsTest {
 
     @Test
     void aChosenUsualTimeMayNotOverlapTheRange() {
-        assertThat(periods(NOW.toBuilder().setUsualStart(at("11:49:30")).build())
+        assertThat(periods(NOW.toBuilder().setBaselineStart(at("11:49:30")).build())
                         .usual())
                 .isEqualTo(range("11:50:00", "11:59:00"));
         assertThatThrownBy(() ->
-                        periods(NOW.toBuilder().setUsualEnd(at("12:00:10")).build()))
+                        periods(NOW.toBuilder().setBaselineEnd(at("12:00:10")).build()))
                 .hasMessageContaining("overlaps");
     }
 }
