@@ -169,7 +169,7 @@ class FullDiskIT extends ClusterTest {
         String root = failure.substring(failure.lastIndexOf('\n') + 1);
         return root.contains("No space left on device")
                 // what still comes in while the server that cannot write is closed, to be opened anew
-                || root.matches(".*ServerNotReadyException: .* current state is CLOSING")
+                || root.matches(".*ServerNotReadyException: .* current state is CLOS(ING|ED)")
                 || root.matches(".*RaftLogIOException: Log already failed at index \\d+ .*");
     }
 

@@ -33,6 +33,7 @@ public final class RaftMeta {
         Path current = groupDir.resolve("current");
         mendTerm(current.resolve("raft-meta"), termSeen);
         mendVoters(current.resolve("raft-meta.conf"), current);
+        mendFirstVoters(current.resolve("raft-meta.bootstrap"));
         mendChecksums(groupDir.resolve("sm"));
     }
 
@@ -78,6 +79,13 @@ public final class RaftMeta {
                     Files.delete(checksum);
                 }
             }
+        }
+    }
+
+    /** Ratis refuses to start with an empty one, and writes it again if it is missing. */
+    private static void mendFirstVoters(Path file) throws IOException {
+        if (Files.exists(file) && Files.size(file) == 0) {
+            Files.delete(file);
         }
     }
 
