@@ -92,11 +92,11 @@ public final class Paging {
         if (nowNanos >= deadline) {
             return new Outcome.Send();
         }
-        // An alert that has gone out has waited already, and its escalation must not wait again.
-        Optional<Relation.Awaits> awaited = context.awaited(alert)
-                .filter(any -> alert.getNotificationsList().stream()
-                        .noneMatch(message -> !message.getReceiver().equals(LOG)
-                                && Severities.isAtLeast(message.getSeverity(), alert.getSeverity())));
+        // An alert that has gone out has waited already, and its escalation must not wait for the same again.
+        boolean paged = alert.getNotificationsList().stream()
+                .anyMatch(message -> !message.getReceiver().equals(LOG)
+                        && Severities.isAtLeast(message.getSeverity(), alert.getSeverity()));
+        Optional<Relation.Awaits> awaited = context.awaited(alert).filter(awaits -> awaits.afterPage() == paged);
         if (awaited.isPresent()) {
             return new Outcome.Held(deadline, awaited.get().what(), Optional.empty());
         }

@@ -15,8 +15,17 @@ public sealed interface Relation {
     /** Evidence ties the alert to another one, which makes them one incident. */
     record ExplainedBy(String alertId) implements Relation {}
 
-    /** Something is under way that may explain the alert. The words complete "It waits for". */
-    record Awaits(String what) implements Relation {}
+    /**
+     * Something is under way that may explain the alert, or end it.
+     *
+     * @param what completes "It waits for"
+     * @param afterPage whether it holds back only the further receivers of an alert that has gone out, instead of its first message
+     */
+    record Awaits(String what, boolean afterPage) implements Relation {
+        public Awaits(String what) {
+            this(what, false);
+        }
+    }
 
     /** What {@code inhibited_by} says of an alert with this relation; empty if it is not inhibited. */
     default String inhibitor() {

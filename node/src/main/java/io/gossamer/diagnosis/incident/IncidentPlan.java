@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.incident;
 
+import java.util.stream.Stream;
 import io.gossamer.alerting.paging.Announcements;
 import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.paging.PagingLimits;
@@ -37,6 +38,9 @@ import java.util.stream.Collectors;
 /** Tracks the incidents of one evaluation, gives each the alert that speaks for it, and relates the others to that. It does not decide what is sent. */
 final class IncidentPlan {
     private static final Relation ANALYSIS = new Relation.Awaits("an analysis of its cause");
+
+    /** The end of rare failures takes longer to prove than that of the trouble which made an incident severe. */
+    private static final Relation REST = new Relation.Awaits("the end of the milder trouble that remains", true);
 
     /** By key. */
     final Map<String, Detection> detections = new TreeMap<>();
@@ -201,14 +205,8 @@ final class IncidentPlan {
         String trouble = CausePlan.trouble(CausePlan.RULE, state.getKey());
         IncidentDescription description = describer(group, open);
         CauseSuspect suspect = description.whole();
-        String severity = severity(
-                group,
-                open.isPresent() || state.getBrief()
-                        ? 0
-                        : outages.diagnoses
-                                .explanationOf(state.getCause())
-                                .map(Cause::loss)
-                                .orElse(0.0));
+        double loss = outages.diagnoses.explanationOf(state.getCause()).map(Cause::loss).orElse(0.0);
+        String severity = severity(group, open.isPresent() || state.getBrief() ? 0 : loss);
         detections.put(
                 state.getKey(),
                 new Detection(
@@ -224,7 +222,14 @@ final class IncidentPlan {
                 trouble,
                 open.map(alert -> Severities.max(alert.getSeverity(), severity)).orElse(severity));
         episodes.put(trouble, Episode.newBuilder().setIncident(state).build());
+        culpritsLeftBehind(group)
+                .forEach(culprit -> add(
+                        culprit,
+                        open.<Relation>map(alert -> new Relation.ExplainedBy(alert.getId())).orElse(ANALYSIS)));
         if (open.isPresent()) {
+            if (!Severities.isAtLeast(severity(group, loss), open.get().getSeverity())) {
+                relationsOf(trouble).add(REST);
+            }
             link(group, open.get());
             mesh.control().alert(Mesh.leadId(open.get())).ifPresent(earlier -> relay(earlier, state, suspect));
             return;
@@ -237,6 +242,19 @@ final class IncidentPlan {
                     relationsOf(trouble).add(new Relation.ExplainedBy(earlier.getId()));
                     relay(earlier, state, suspect);
                 });
+    }
+
+    /** The victims of a fault that has become much worse have a new incident. Whatever speaks for them names its culprit too. */
+    private Stream<AlertRecord> culpritsLeftBehind(Group group) {
+        return alerts.stream().filter(alert -> {
+            TrackedIncident earlier = alert.getEpisode().getIncident();
+            return alert.getEpisode().getCulprit()
+                    && earlier.getLeadId().isEmpty()
+                    && earlier.getCause().getCulprit().equals(group.state().getCause().getCulprit())
+                    && !earlier.getKey().equals(group.state().getKey())
+                    && group.members().stream()
+                            .anyMatch(member -> member.getEpisode().getLeft().equals(earlier.getKey()));
+        });
     }
 
     /** An alert that has paged before its incident opens stays on top of it, so that its receivers get the cause as an update. */
