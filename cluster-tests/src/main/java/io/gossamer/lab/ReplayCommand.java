@@ -1,8 +1,10 @@
 package io.gossamer.lab;
 
+import io.gossamer.diagnosis.TopologyAnalysis;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.diagnosis.explain.rules.Rule;
+import io.gossamer.lab.replay.LocatedCauses;
 import io.gossamer.lab.replay.OutageReplay;
 import io.gossamer.lab.replay.RecordedRun;
 import io.gossamer.lab.replay.variation.Trial;
@@ -59,6 +61,9 @@ final class ReplayCommand implements Callable<Integer> {
 
     @Option(names = "--without", split = ",", paramLabel = "RULE", description = "Turn these rules for causes off.")
     private List<String> without = List.of();
+
+    @Option(names = "--locate", description = "Name the causes by following abnormal calls, in place of the rules.")
+    private boolean locate;
 
     @Option(names = "--seed", paramLabel = "N", description = "For the variations' random choices (default: 1).")
     private long seed = 1;
@@ -144,7 +149,7 @@ final class ReplayCommand implements Callable<Integer> {
         try {
             List<Notification> sent = OutageReplay.run(
                     run,
-                    rules(),
+                    locate ? new LocatedCauses() : TopologyAnalysis.Engine.of(rules()),
                     stores,
                     (atMs, found) -> found.causes().stream()
                             .filter(cause -> verbose)
@@ -160,15 +165,7 @@ final class ReplayCommand implements Callable<Integer> {
                                 + (each.isFiring()
                                         ? " " + alert.getSeverity() + " " + alert.getRule() + ": " + alert.getSummary()
                                         : " resolved"));
-                if (verbose && each.isFiring() && alert.hasCause()) {
-                    print.accept(each.atMs(), "  headline: " + alert.getCause().getHeadline());
-                    alert.getCause()
-                            .getEvidenceList()
-                            .forEach(evidence -> print.accept(each.atMs(), "  evidence: " + evidence.getText()));
-                    alert.getCause()
-                            .getChangesList()
-                            .forEach(change -> print.accept(each.atMs(), "  change: " + change.getSummary()));
-                }
+                each.text().lines().filter(line -> verbose).forEach(line -> print.accept(each.atMs(), "  | " + line));
             }
             if (verbose || !isVaried()) {
                 printByScenario(run.truth(), lines);

@@ -22,8 +22,7 @@ public final class FirstStep {
         return switch (cause.getMechanism()) {
             case "stopped", "restarted" ->
                 "Read the log of " + subject + " to see why it ended, and start it if it is down.";
-            case "halted", "unready" ->
-                "Read the events of " + subject + ", and undo its latest rollout if there was one.";
+            case "halted", "unready" -> "Read the events of " + subject + ".";
             case "unreachable" -> "Check that " + subject + " is up, and the firewalls on the way to it.";
             case "frozen" -> "Resume or restart " + subject + ".";
             case "closed", "misdirected" -> "Check the addresses in the configuration of " + subject + ".";
@@ -34,8 +33,7 @@ public final class FirstStep {
             case "full_link" -> "Send less data over " + subject + ", or give it more capacity.";
             case "limit", "crowded" -> "Free what " + subject + " has run out of, or raise its limit.";
             case "no_answer", "saturated", "busy" -> "Look for locks, slow work or too few workers in " + subject + ".";
-            case "error", "changed", "crashed" ->
-                "Read the log of " + subject + ", and undo its latest change if there was one.";
+            case "error", "changed", "crashed" -> "Read the log of " + subject + ".";
             default -> ofCause(cause);
         };
     }
@@ -93,7 +91,7 @@ public final class FirstStep {
                 "Check the firewalls, routes and DNS of the hosts that cannot reach " + subject + ".";
             case "certificate_expiring" -> "Renew the certificate of " + subject + ".";
             case "workload_crash_loop", "workload_unavailable", "workload_rollout_stuck", "workload_degraded" ->
-                "Read the events and logs of " + subject + ", and undo its latest rollout if there was one.";
+                "Read the events and logs of " + subject + ".";
             case "workload_job_stuck" -> "Read the output of " + subject + ", and delete its Job if it hangs.";
             case "workload_node_not_ready" -> "Check the kubelet and the container runtime of " + subject + ".";
             case "workload_oom_kill" -> "Raise the memory limit of " + subject + ", or find what uses the memory.";

@@ -90,6 +90,7 @@ public final class EvidenceModule implements NodeModule {
                 EvidenceShardGrpc.getReadEvidenceMethod(),
                 request -> thread.submit(() -> read(reader, request)));
         programs.sockets().subscribe(this::saveSockets);
+        calls.subscribe(topology.sources().figures::add);
         RecentCalls recentCalls = new RecentCalls();
         calls.subscribe(window -> saveCalls(recentCalls, window));
         evaluations.subscribe(this::saveAlerts);

@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.diagnosis.source.CallFigureSource;
 import io.gossamer.diagnosis.source.CallSource;
 import io.gossamer.diagnosis.source.ErrorFloods;
 import io.gossamer.diagnosis.source.ExitReasons;
@@ -30,6 +31,7 @@ public final class LocalSources {
     private final Clock clock;
     public final SocketSource sockets;
     public final CallSource calls;
+    public final CallFigureSource figures;
     public final RequestSource requests;
     public final LogSource logs;
     public final LinkLossSource links;
@@ -43,6 +45,7 @@ public final class LocalSources {
         this.clock = clock;
         sockets = add(new SocketSource(node));
         calls = add(new CallSource(node));
+        figures = add(new CallFigureSource(node));
         requests = add(new RequestSource(node, clock));
         logs = add(new LogSource(node, clock, withoutLogHeader));
         links = add(new LinkLossSource(node));

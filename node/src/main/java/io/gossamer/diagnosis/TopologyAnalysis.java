@@ -2,6 +2,7 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Rules;
+import io.gossamer.diagnosis.checks.Situation;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Complaint;
 import io.gossamer.diagnosis.explain.Explanation;
@@ -11,6 +12,9 @@ import io.gossamer.diagnosis.explain.Reach;
 import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.diagnosis.explain.rules.Rule;
 import io.gossamer.diagnosis.incident.SymptomAlerts;
+import io.gossamer.diagnosis.locate.Locate;
+import io.gossamer.diagnosis.locate.Located;
+import io.gossamer.diagnosis.snapshot.Neighbours;
 import io.gossamer.diagnosis.source.ChangeSource;
 import io.gossamer.diagnosis.source.HostAlertSource;
 import io.gossamer.diagnosis.source.LinkAlertSource;
@@ -74,24 +78,38 @@ public final class TopologyAnalysis {
     /** The end of a server is dated by the next sample of its host. */
     private static final long SAMPLE_MILLIS = 10_000;
 
+    /** Further victims of one wave share the findings of these. */
+    private static final int LOCATED_MAX = 16;
+
+    /** Names the causes of complaints that began together, beside those that are known. */
+    public interface Engine {
+        Explanation explain(
+                Facts facts, Topology topology, Inquiry inquiry, List<Complaint> complaints, Explanation known);
+
+        static Engine of(List<Rule> rules) {
+            return (facts, topology, inquiry, complaints, known) ->
+                    Ranking.rank(topology, inquiry, complaints, known, rules);
+        }
+    }
+
     private final Clock clock;
     private final Supplier<ControlView> control;
     private final ServiceMonitor monitor;
     private final Neighbourhood mesh;
-    private final List<Rule> rules;
+    private final Engine engine;
     private final OnsetTracker onsets = new OnsetTracker();
 
     public TopologyAnalysis(Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh) {
-        this(clock, control, monitor, mesh, CauseRules.ALL);
+        this(clock, control, monitor, mesh, Engine.of(CauseRules.ALL));
     }
 
     public TopologyAnalysis(
-            Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh, List<Rule> rules) {
+            Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh, Engine engine) {
         this.clock = clock;
         this.control = control;
         this.monitor = monitor;
         this.mesh = mesh;
-        this.rules = rules;
+        this.engine = engine;
     }
 
     ServiceMonitor monitor() {
@@ -117,6 +135,7 @@ public final class TopologyAnalysis {
         Explanation explanation = charged;
         Facts seen = new Facts();
         seen.addAll(charged.facts());
+        Map<String, Located> located = new HashMap<>();
         List<List<AlertRecord>> waves = Waves.of(recent);
         for (int wave = 0; wave < waves.size(); wave++) {
             // A later symptom may have the cause of an earlier one, whose evidence is not new by its own onset.
@@ -147,6 +166,7 @@ public final class TopologyAnalysis {
                             .orElseThrow());
             Facts facts = gather(inquiry, complaints, symptoms, charged.facts());
             seen.addAll(facts);
+            locate(complaints, inquiry, facts, located);
             Explanation before = explanation;
             explanation = rank(waves.get(wave), complaints, inquiry, facts, before);
             Optional<Inquiry> longer = sinceFirstFailure(open, inquiry, facts);
@@ -162,17 +182,27 @@ public final class TopologyAnalysis {
                         before);
             }
         }
-        explanation = explainDependants(dependants, explanation, seen);
+        explanation = explainDependants(dependants, explanation, seen, located);
         Topology topology = new Topology(seen);
         Map<String, Reach> reach = new HashMap<>();
         Stream.concat(alerts.stream(), dependants.stream())
                 .limit(2L * ALERTS_MAX)
                 .forEach(alert -> reach.put(SymptomAlerts.id(alert), Reach.of(SymptomAlerts.entity(alert), topology)));
-        return new Explanation(explanation.causes(), explanation.facts(), reach);
+        return new Explanation(explanation.causes(), explanation.facts(), reach, located);
+    }
+
+    private static void locate(List<Complaint> complaints, Inquiry inquiry, Facts facts, Map<String, Located> located) {
+        Topology topology = new Topology(facts);
+        complaints.stream()
+                .limit(LOCATED_MAX)
+                .forEach(complaint -> located.put(
+                        complaint.id(),
+                        Locate.in(Situation.of(new Neighbours(topology, complaint.entity()), facts.calls(), inquiry))));
     }
 
     /** A program that fails after a server which it calls has gone is explained by that, even if no request shows the loss. */
-    private Explanation explainDependants(List<AlertRecord> alerts, Explanation known, Facts seen) {
+    private Explanation explainDependants(
+            List<AlertRecord> alerts, Explanation known, Facts seen, Map<String, Located> located) {
         List<Complaint> complaints = alerts.stream()
                 .filter(alert -> ageMillis(alert) < Inquiry.AGE_MILLIS_MAX)
                 .limit(ALERTS_MAX)
@@ -185,11 +215,12 @@ public final class TopologyAnalysis {
         Inquiry inquiry = new Inquiry(onset, clock.wallMillis(), onset - DEPENDANT_LAG_MILLIS);
         Facts facts = gather(inquiry, complaints, Map.of(), known.facts());
         seen.addAll(facts);
+        locate(complaints, inquiry, facts, located);
         Topology topology = new Topology(facts);
         List<Complaint> ofServers = complaints.stream()
                 .flatMap(complaint -> lostServer(complaint, topology).stream())
                 .toList();
-        return ofServers.isEmpty() ? known : Ranking.rank(topology, inquiry, ofServers, known, rules);
+        return ofServers.isEmpty() ? known : engine.explain(facts, topology, inquiry, ofServers, known);
     }
 
     private static Optional<Complaint> lostServer(Complaint complaint, Topology topology) {
@@ -232,14 +263,14 @@ public final class TopologyAnalysis {
         Set<Entity> reach = wave.stream()
                 .flatMap(alert -> topology.reach(SymptomAlerts.entity(alert)).stream())
                 .collect(Collectors.toSet());
-        return Ranking.rank(
+        return engine.explain(
+                facts,
                 topology,
                 inquiry,
                 complaints.stream()
                         .filter(each -> !Collections.disjoint(reach, topology.reach(each.entity())))
                         .toList(),
-                known,
-                rules);
+                known);
     }
 
     /** Failures that grow slowly alert late, so that their errors seem usual by then. Their fault may have gone unseen for as long again. */

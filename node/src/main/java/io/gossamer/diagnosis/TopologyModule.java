@@ -1,7 +1,6 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.aggregate.MeshPicture;
-import io.gossamer.aggregate.TargetEvidence;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.alerting.mute.Maintenance;
 import io.gossamer.control.ControlView;
@@ -12,6 +11,7 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
 import io.gossamer.core.rpc.WorkerPool;
+import io.gossamer.detect.target.TargetJudgement;
 import io.gossamer.diagnosis.source.ExporterSource;
 import io.gossamer.diagnosis.source.NginxSites;
 import io.gossamer.diagnosis.source.StoppedHostSource;
@@ -84,7 +84,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     private long namesMinute;
     private volatile long consultedMillis;
     private volatile List<StoppedHostSource.Host> stopped = List.of();
-    private volatile Map<String, List<TargetEvidence>> probes = Map.of();
+    private volatile Optional<MeshPicture> latest = Optional.empty();
     private volatile Collection<TargetRecord> targets = List.of();
 
     public TopologyModule(
@@ -122,7 +122,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
         sources.add(platform.source());
 
         alerting.evaluations().subscribe(picture -> {
-            probes = picture.targets();
+            latest = Optional.of(picture);
             stopped = stoppedHosts(picture);
             targets = picture.control().targets().values();
         });
@@ -293,9 +293,12 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     @Override
     public Map<String, String> probeErrors(String target) {
         Map<String, String> errors = new TreeMap<>();
-        probes.getOrDefault(target, List.of())
+        latest.ifPresent(picture -> Optional.ofNullable(
+                        picture.control().targets().get(target))
+                .stream()
+                .flatMap(known -> TargetJudgement.current(picture, known).stream())
                 .forEach(probe ->
-                        errors.put(nameOf(probe.reporter()), probe.summary().getLastError()));
+                        errors.put(nameOf(probe.reporter()), probe.summary().getLastError())));
         return errors;
     }
 

@@ -25,7 +25,9 @@ public final class LastLines {
     private static final int LENGTH_MAX = 200;
 
     private static final Pattern FAILURE = Pattern.compile(
-            "(?i)error\\b|exception\\b|\\b(fatal|panic|emerg|alert|failed|cannot|can't|could not|unable to|denied|invalid)\\b");
+            "(?i)error\\b|exception\\b|\\b(fatal|panic|emerg|alert|failed|cannot|can't|could not|unable to|denied|invalid)\\b"
+                    // A place in a file of settings
+                    + "|\\bline \\d+ of /|^\\S*/\\S+:\\d+: ");
 
     /** A line that is an exception, as the last one of Python's tracebacks is. */
     private static final Pattern EXCEPTION = Pattern.compile("[\\w.:$]{1,120}(?:Error|Exception)(?::|$)");

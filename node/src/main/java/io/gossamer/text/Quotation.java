@@ -1,5 +1,6 @@
 package io.gossamer.text;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,6 +35,8 @@ public final class Quotation {
     /** What follows the last colon of a wrapped error, as opposed to the last field of an object that it prints. */
     private static final Pattern REASON =
             Pattern.compile("(?!unknown error)(?:\\d{3} |\\p{L}[\\p{L}'-]*+ \\S|[\\p{L}_]{8})");
+
+    private static final Pattern FIRST_CLAUSE = Pattern.compile("((?:[^\"\\s]++ ){2}[^\"]*?)[:;] ");
 
     private Quotation() {}
 
@@ -85,5 +88,11 @@ public final class Quotation {
         }
         String kept = text.substring(0, end).stripTrailing();
         return kept.endsWith("…") ? kept : kept + GAP;
+    }
+
+    /** A sentence up to its first colon or semicolon, if that follows three words and no quotation mark. Otherwise all of it. */
+    public static String firstClause(String sentence) {
+        Matcher clause = FIRST_CLAUSE.matcher(sentence);
+        return clause.lookingAt() ? clause.group(1) : sentence;
     }
 }

@@ -13,6 +13,10 @@ public final class Facts {
     /** Of edges, and of observations. This keeps one node's part to about a megabyte. */
     private static final int SENT_MAX = 2_000;
 
+    /** Of pairs with measured calls, the busiest. */
+    private static final int CALLS_SENT_MAX = 200;
+
+    private final List<PairCalls> calls = new ArrayList<>();
     final List<Edge> edges = new ArrayList<>();
     final List<Observation> observations = new ArrayList<>();
 
@@ -24,17 +28,39 @@ public final class Facts {
         observations.add(observation);
     }
 
+    public void add(PairCalls pair) {
+        calls.add(pair);
+    }
+
+    public List<PairCalls> calls() {
+        return List.copyOf(calls);
+    }
+
     public void removeIf(Predicate<Observation> unwanted) {
         observations.removeIf(unwanted);
     }
 
     public void addAll(Facts other) {
+        calls.addAll(other.calls);
         edges.addAll(other.edges);
         observations.addAll(other.observations);
     }
 
     /** Adds another node's part, whose ages count from {@code nowMillis}. */
     public void addAll(TopologyPart part, long nowMillis) {
+        for (TopologyPart.Calls each : part.getCallsList()) {
+            decode(each.getCaller())
+                    .ifPresent(caller -> decode(each.getCallee())
+                            .filter(callee -> each.getSeconds() > 0)
+                            .ifPresent(callee -> add(new PairCalls(
+                                    caller,
+                                    callee,
+                                    each.getNow(),
+                                    each.getSeconds(),
+                                    each.getUsual(),
+                                    each.getUsualSeconds(),
+                                    each.getEstimated()))));
+        }
         for (TopologyPart.Edge edge : part.getEdgesList()) {
             Optional<Edge.Kind> kind = named(Edge.Kind.values(), edge.getKind());
             Optional<Entity> from = decode(edge.getFrom());
@@ -82,6 +108,18 @@ public final class Facts {
                     .setQuotation(each.quotation());
             each.pointsAt().map(Facts::encode).ifPresent(sent::setPointsAt);
         });
+        calls.stream()
+                .sorted(Comparator.comparingLong((PairCalls each) -> -CallTotals.failed(each.now()))
+                        .thenComparingLong(each -> -(long) each.usual().getSucceeded()))
+                .limit(CALLS_SENT_MAX)
+                .forEach(each -> part.addCallsBuilder()
+                        .setCaller(encode(each.caller()))
+                        .setCallee(encode(each.callee()))
+                        .setNow(each.now())
+                        .setSeconds(each.seconds())
+                        .setUsual(each.usual())
+                        .setUsualSeconds(each.usualSeconds())
+                        .setEstimated(each.estimated()));
         return part.build();
     }
 

@@ -21,6 +21,8 @@ public record Observation(
         double usual,
         String quotation,
         Optional<Entity> pointsAt) {
+    public static final int QUOTATION_LENGTH_MAX = 300;
+
     public enum Kind {
         /** A host is unreachable. */
         LOST,
@@ -153,7 +155,14 @@ public record Observation(
 
     public Observation quoting(String text) {
         return new Observation(
-                entity, kind, onsetMillis, lastMillis, value, usual, Quotation.shorten(text, 300), pointsAt);
+                entity,
+                kind,
+                onsetMillis,
+                lastMillis,
+                value,
+                usual,
+                Quotation.shorten(text, QUOTATION_LENGTH_MAX),
+                pointsAt);
     }
 
     public Observation pointingAt(Entity other) {

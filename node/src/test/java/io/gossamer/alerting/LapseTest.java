@@ -58,10 +58,10 @@ class LapseTest {
 
         assertThat(world.transcript).containsExactly("5 a [FIRING] fault: x", "35 a [NOT RECOVERED] fault: x");
         assertThat(last(world).changed().get(0).getStatus()).isEqualTo("resolved");
-        assertThat(new MessageTemplate(MessageTemplate.DEFAULT_TEXT, text -> text)
+        assertThat(new MessageTemplate(MessageTemplate.DEFAULT_MESSAGE, text -> text)
                         .render(new MessageModel(last(world), ""), 4_000))
-                .startsWith("NOT RECOVERED (warning)")
-                .contains("alert closed", "no longer measured")
+                .startsWith("[NOT RECOVERED] ")
+                .contains("Closed after", "no longer measured")
                 .doesNotContain("RESOLVED");
     }
 

@@ -24,6 +24,13 @@ class LastLinesTest {
     }
 
     @Test
+    void theLineThatNamesAFileSaysMoreThanThatTheStartFailed() {
+        log(100, "bad option at line 3 of /etc/dnsmasq.conf");
+        assertThat(log(100, "FAILED to start up"))
+                .isEqualTo("; before its last line: \"bad option at line 3 of /etc/dnsmasq.conf\"");
+    }
+
+    @Test
     void anErrorOfAnEarlierOutageIsNotTheReasonForAnEnd() {
         log(100, "cannot connect to Redis");
         assertThat(log(105, "giving up")).isEqualTo("; before its last line: \"cannot connect to Redis\"");

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks the clauses of an incident's message against what was recorded, without any code of the analysis. It knows quotations, changes,
- * stops, listeners and the form of a sentence. {@link FigureJudge} checks the figures.
+ * stops, listeners and the form of a sentence. {@link FigureJudge} checks the figures, and {@link LineJudge} the lines of the delivered text.
  */
 public final class ClauseJudge {
     /** A scenario's time is that at which its command returned, and a rollout may have begun well before. */
@@ -39,7 +39,7 @@ public final class ClauseJudge {
     private static final Pattern CUT_WORD = Pattern.compile("(?<!\\S)[A-Za-z]{1,20}…");
     private static final Pattern AGE = Pattern.compile(", (?:(\\d+)h)?(?:(\\d+)m)? before the trouble");
     private static final Pattern CHANGE = Pattern.compile(
-            "(?:^|; )([^;\"]+? (?:changed on [\\w.-]*\\w|began rolling out revision \\d+|was recreated[\\w ]*))");
+            "(?:^|; )([^;\"]+? (?:changed on [\\w.-]*\\w|began rolling out revision \\d+|was recreated(?:[\\w :./-]*\\w)?))");
     private static final Pattern STOP =
             Pattern.compile("^(.+?) on ([\\w.-]+)(?:(?:,| and) [\\w.-]+)* (?:has stopped|keeps restarting)");
     private static final Pattern LISTENS = Pattern.compile("^the path to port (\\d+) of .+? on ([\\w.-]+) is blocked");
@@ -67,12 +67,13 @@ public final class ClauseJudge {
     /** What is wrong with a message of this scenario. */
     public List<String> faults(Truth.Scenario scenario, Notification message) {
         if (!message.isFiring() || !message.alert().getRule().equals("root_cause")) {
-            return List.of();
+            return message.isFiring() ? lines().faults(message).toList() : List.of();
         }
         String summary = message.alert().getSummary();
         long fromMs = scenario.onMs() - LEAD_MS;
         long toMs = message.atMs();
         return Stream.of(
+                        lines().faults(message),
                         figures.faults(summary, scenario, toMs),
                         QUOTATION
                                 .matcher(summary)
@@ -101,8 +102,12 @@ public final class ClauseJudge {
                 .toList();
     }
 
+    private LineJudge lines() {
+        return new LineJudge(this, evidence.stream().map(Evidence::content).toList());
+    }
+
     /** Marks, paths and spaces may have been rewritten, so it is looked up by its longest runs of plain words. */
-    private Optional<String> ofQuotation(String quotation, long fromMs, long toMs) {
+    Optional<String> ofQuotation(String quotation, long fromMs, long toMs) {
         List<String> words = PLAIN_WORDS
                 .matcher(quotation)
                 .results()
@@ -153,7 +158,7 @@ public final class ClauseJudge {
     }
 
     /** It has stopped if a sample lacks it or its listeners. One that is named after its service may bear any name in the samples. */
-    private boolean hasStopped(String program, String node, long fromMs, long toMs) {
+    boolean hasStopped(String program, String node, long fromMs, long toMs) {
         return samples(node, fromMs, toMs).findAny().isEmpty()
                 || anySample(
                         node,

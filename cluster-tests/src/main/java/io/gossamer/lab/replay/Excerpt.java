@@ -41,6 +41,7 @@ public final class Excerpt {
                 }
             }
         }
+        to.pack();
         to.write(run.truth());
     }
 

@@ -1,6 +1,7 @@
 package io.gossamer.lab.replay;
 
 import io.gossamer.aggregate.MeshPicture;
+import io.gossamer.alerting.dispatch.Duty;
 import io.gossamer.alerting.route.Grouping;
 import io.gossamer.alerting.route.Route;
 import io.gossamer.alerting.route.Routing;
@@ -18,7 +19,6 @@ import io.gossamer.diagnosis.DiagnosisConfig;
 import io.gossamer.diagnosis.LiveAnalysis;
 import io.gossamer.diagnosis.TopologyAnalysis;
 import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.rules.Rule;
 import io.gossamer.diagnosis.incident.CauseDetector;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.lab.stock.Notification;
@@ -32,6 +32,7 @@ import io.gossamer.model.NodeProfile;
 import io.gossamer.model.RaftView;
 import io.gossamer.model.Tally;
 import io.gossamer.model.Zone;
+import io.gossamer.notify.NotifyDriver;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Change;
@@ -57,6 +58,7 @@ import java.util.stream.Stream;
 /** The leader of a replay: the daemon's own rules, analysis and replicated state, and one receiver with the default group wait. */
 final class ReplayedLeader {
     private static final String RECEIVER = "ops";
+    private static final NotifyDriver.Sender SENDER = new NotifyDriver.Sender("lab", "leader");
 
     final ServiceMonitor monitor;
     final RecordedExcuses excuses = new RecordedExcuses();
@@ -77,7 +79,7 @@ final class ReplayedLeader {
             List<ReplayedNode> nodes,
             Collection<Change> changes,
             GossamerConfig settings,
-            List<Rule> causeRules,
+            TopologyAnalysis.Engine engine,
             Clock clock) {
         this.nodes = nodes;
         this.clock = clock;
@@ -90,7 +92,7 @@ final class ReplayedLeader {
                 () -> config,
                 monitor,
                 () -> new ReplayedEvidence(nodes, changes),
-                new TopologyAnalysis(clock, state::view, monitor, mesh, causeRules));
+                new TopologyAnalysis(clock, state::view, monitor, mesh, engine));
         analyst = new BackgroundAnalyst(analysis, clock, () -> config, analyses::add, examples -> {});
         CauseDetector incidents = new CauseDetector(
                 analyst,
@@ -166,7 +168,8 @@ final class ReplayedLeader {
                             : AlertPhase.PHASE_RESOLVED;
                     sent.add(new Notification(
                             clock.wallMillis(),
-                            alert.toBuilder().setPhase(phase).build()));
+                            alert.toBuilder().setPhase(phase).build(),
+                            Notification.textOf(new Duty(alert, record).notification(SENDER))));
                     outcomes.add(NotificationOutcome.newBuilder()
                             .setAlertId(alert.getId())
                             .setReceiver(record.getReceiver())

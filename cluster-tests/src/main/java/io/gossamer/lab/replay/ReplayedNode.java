@@ -127,6 +127,7 @@ final class ReplayedNode implements AutoCloseable {
             sources.sockets.add(frame.getSockets());
             counter.addSockets(frame.getSockets());
         } else if (frame.hasCalls()) {
+            sources.figures.add(frame.getCalls());
             sources.calls.add(counter.addCalls(frame.getCalls()), clock.wallMillis());
         } else if (frame.hasLink()) {
             links.add(frame.getLink());

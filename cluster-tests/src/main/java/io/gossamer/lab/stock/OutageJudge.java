@@ -154,8 +154,9 @@ public final class OutageJudge {
                         && (hostsNamed == 0 || hostsNamed == scenario.alike().size())
                         && scenario.never().stream().noneMatch(word -> mentions(everything, word))
                         && scenario.guilty().stream()
-                                .anyMatch(name -> mentions(name.equals(LOAD) ? aboutCause : blamed, name)),
-                scenario.trigger().stream().anyMatch(word -> mentions(everything, word)),
+                                .anyMatch(name -> mentions(name.equals(LOAD) ? aboutCause : blamed, name))
+                        && scenario.guilty().stream().anyMatch(name -> mentions(notification.causeLine(), name)),
+                scenario.trigger().stream().anyMatch(word -> mentions(kind(alert) + " " + notification.text(), word)),
                 cause.getConfidence());
     }
 

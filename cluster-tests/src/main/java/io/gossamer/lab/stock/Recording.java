@@ -2,6 +2,7 @@ package io.gossamer.lab.stock;
 
 import com.google.gson.JsonParseException;
 import com.google.protobuf.ByteString;
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -9,6 +10,7 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -18,6 +20,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
+import org.tukaani.xz.LZMA2Options;
+import org.tukaani.xz.XZInputStream;
+import org.tukaani.xz.XZOutputStream;
 
 /**
  * The directory that holds one application's run: what its daemons received, what they sent to the webhook, and the {@link Truth}.
@@ -113,7 +118,17 @@ public record Recording(Path directory) {
     /** Starts the frames again from empty. */
     public Writer create() throws IOException {
         Files.createDirectories(directory);
+        Files.deleteIfExists(packed());
         return new Writer(received());
+    }
+
+    /** Compresses a finished recording with xz, which halves it. */
+    public void pack() throws IOException {
+        try (InputStream frames = new GZIPInputStream(Files.newInputStream(received()), 1 << 16);
+                OutputStream out = new XZOutputStream(Files.newOutputStream(packed()), new LZMA2Options())) {
+            frames.transferTo(out);
+        }
+        Files.delete(received());
     }
 
     /** Whether the directory holds a run. */
@@ -123,8 +138,12 @@ public record Recording(Path directory) {
 
     /** Passes on every whole frame in order. A file that is still growing, or was cut short, ends at its last whole frame. */
     public void read(Consumer<Frame> consumer) throws IOException {
-        try (InputStream file = Files.newInputStream(received());
-                DataInputStream in = new DataInputStream(new GZIPInputStream(file, 1 << 16))) {
+        boolean isPacked = Files.exists(packed());
+        try (InputStream file = new BufferedInputStream(Files.newInputStream(isPacked ? packed() : received()));
+                DataInputStream in = new DataInputStream(
+                        isPacked
+                                ? new BufferedInputStream(new XZInputStream(file))
+                                : new GZIPInputStream(file, 1 << 16))) {
             for (int code = in.read(); code >= 0; code = in.read()) {
                 Type type = Type.of(code);
                 long atMs = in.readLong();
@@ -185,6 +204,10 @@ public record Recording(Path directory) {
 
     private Path received() {
         return directory.resolve("received.bin.gz");
+    }
+
+    private Path packed() {
+        return directory.resolve("received.bin.xz");
     }
 
     private Path truthFile() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.gossamer.cluster.Await;
+import io.gossamer.diagnosis.TopologyAnalysis;
 import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.lab.replay.OutageReplay;
 import io.gossamer.lab.replay.RecordedRun;
@@ -120,7 +121,10 @@ class SiteOutageIT {
                     directory.resolve(file), Base64.getMimeDecoder().decode(host.run("base64 /mnt/incident/" + file)));
         }
         return OutageJudge.pages(OutageReplay.run(
-                        RecordedRun.read(new Recording(directory)), CauseRules.ALL, directory, (atMs, found) -> {}))
+                        RecordedRun.read(new Recording(directory)),
+                        TopologyAnalysis.Engine.of(CauseRules.ALL),
+                        directory,
+                        (atMs, found) -> {}))
                 .stream()
                 .map(page -> page.alert().getSummary())
                 .toList();

@@ -88,7 +88,7 @@ class HttpReceiversTest {
                                 .get("summary")
                                 .getAsString(),
                         sink.accepted("/").get(1).body()))
-                .containsOnly("[FIRING] node_unreachable: db1");
+                .containsOnly("[FIRING] db1 is unreachable");
     }
 
     @Test

@@ -58,27 +58,28 @@ class MailFailoverIT extends ClusterTest {
         mesh.awaitVoters(3, 300);
         mesh.awaitComplete(300);
         faults.set(List.of("<db1>", "db2"));
-        eventually(() -> assertThat(mails("[FIRING:2] fault1: <db1>, db2")).isNotEmpty());
+        eventually(() -> assertThat(mails("[FIRING:2] <db1> is unreachable (and 1 more)"))
+                .isNotEmpty());
         Await.until("the outcome is committed", 120, () -> OutboxCrashBench.queued(mesh) == 0);
         eventually(() -> assertThat(mesh.daemons().get(0).logText())
                 .contains("Receiver settings differ between n1 and voter n3 (spare)")
                 .doesNotContain("and voter n2"));
         Await.until("a leader", 120, () -> mesh.leader().isPresent());
         DaemonProcess leader = mesh.leader().orElseThrow();
-        String dead = "[FIRING] node_unreachable: " + leader.name();
+        String dead = "[FIRING] " + leader.name() + " is unreachable";
         int before = mails(dead).size();
 
         leader.kill();
         eventually(() -> assertThat(mails(dead)).hasSizeGreaterThan(before));
         faults.set(List.of("<db1>"));
-        eventually(() -> assertThat(mails("[RESOLVED] fault1: db2")).isNotEmpty());
+        eventually(() -> assertThat(mails("[RESOLVED] db2 is unreachable")).isNotEmpty());
 
-        MimeMessage first = mails("[FIRING:2] fault1").get(0);
-        assertThat(mails("[RESOLVED] fault1").get(0).getHeader("In-Reply-To")).containsExactly(first.getMessageID());
+        MimeMessage first = mails("[FIRING:2] <db1>").get(0);
+        assertThat(mails("[RESOLVED] db2").get(0).getHeader("In-Reply-To")).containsExactly(first.getMessageID());
         Multipart parts = (Multipart) first.getContent();
         assertThat(parts.getBodyPart(0).getContent().toString())
-                .contains("<db1> is unreachable", "Since 20", "/#/incident/")
-                .containsPattern("- n\\d: observer 1");
+                .contains("[FIRING] db2 is unreachable", "Since 20", "/#/incident/")
+                .containsPattern("• n\\d: observer 1");
         assertThat(parts.getBodyPart(1).getContent().toString())
                 .contains("&lt;db1&gt; is unreachable")
                 .doesNotContain("<db1>");

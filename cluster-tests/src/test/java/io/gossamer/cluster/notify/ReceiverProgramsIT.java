@@ -77,7 +77,7 @@ class ReceiverProgramsIT {
             NODE.fire();
             eventually(() -> assertThat(smsc.received).hasSize(8));
             assertThat(smsc.text("15555550100"))
-                    .containsSubsequence("FIRING", "db", "RESOLVED", "[FIRING] fault1: база", "[RESOLVED]")
+                    .containsSubsequence("FIRING", "db", "RESOLVED", "[FIRING] база is unreachable", "[RESOLVED]")
                     .as("Kannel encodes the same text to the same bytes")
                     .isEqualTo(smsc.text("15555550101"));
         }
@@ -133,7 +133,8 @@ class ReceiverProgramsIT {
         methods.keySet()
                 .forEach(method -> eventually(() -> assertThat(commands)
                         .content()
-                        .contains("PROCESS_SERVICE_CHECK_RESULT;a_b|c;" + method + ";2;[FIRING] fault1: a;b/c")));
+                        .contains(
+                                "PROCESS_SERVICE_CHECK_RESULT;a_b|c;" + method + ";2;[FIRING] a;b/c is unreachable")));
         NODE.fire();
         methods.keySet()
                 .forEach(method ->
@@ -158,7 +159,7 @@ class ReceiverProgramsIT {
         eventually(() -> assertThat(dump).content().contains(";0;[RESOLVED]"));
         programs.write("commands", "");
 
-        eventually(() -> assertThat(commands).content().contains(";0;[RESOLVED] fault1: missed"));
+        eventually(() -> assertThat(commands).content().contains(";0;[RESOLVED] missed is unreachable"));
     }
 
     @Test
@@ -201,11 +202,12 @@ class ReceiverProgramsIT {
                 "receivers: [{name: icinga, type: icinga, url: '%s', username: mesh, password: secret, ca_file: %s}]"
                         .formatted(url, ca));
         NODE.fire("i1", "i2");
-        eventually(() -> assertThat(result.call()).contains("[FIRING:2] fault1: i1, i2", "},\"state\":2"));
+        eventually(
+                () -> assertThat(result.call()).contains("[FIRING:2] i1 is unreachable (and 1 more)", "},\"state\":2"));
         NODE.fire("i2");
-        eventually(() -> assertThat(result.call()).contains("[FIRING] fault1: i2", "},\"state\":2"));
+        eventually(() -> assertThat(result.call()).contains("[FIRING] i2 is unreachable", "},\"state\":2"));
         NODE.fire();
-        eventually(() -> assertThat(result.call()).contains("[RESOLVED] fault1: i2", "},\"state\":0"));
+        eventually(() -> assertThat(result.call()).contains("[RESOLVED] i2 is unreachable", "},\"state\":0"));
     }
 
     @Test

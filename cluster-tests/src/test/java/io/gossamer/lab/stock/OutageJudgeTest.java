@@ -48,7 +48,7 @@ class OutageJudgeTest {
     }
 
     private static Notification after(int seconds, AlertRecord.Builder alert) {
-        return new Notification(ON_MS + seconds * 1000L, alert.build());
+        return new Notification(ON_MS + seconds * 1000L, alert.build(), alert.getSubject() + ": " + alert.getSummary());
     }
 
     private static boolean blames(AlertRecord.Builder alert, String name) {

@@ -23,7 +23,8 @@ class SiteTest {
                         .setId(subject)
                         .setSubject(subject)
                         .setPhase(AlertPhase.PHASE_FIRING)
-                        .build());
+                        .build(),
+                subject);
     }
 
     @Test

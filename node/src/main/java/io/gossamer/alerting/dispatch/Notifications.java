@@ -60,6 +60,7 @@ final class Notifications {
             String victims = String.join("; ", late);
             notification
                     .addAllLateFailures(late)
+                    .setCondition(summary(alert))
                     .setSummary(
                             record.getSequence() == 1
                                     ? summary(alert).replaceFirst("\\.$", "") + "; " + victims

@@ -37,6 +37,13 @@ public record TargetJudgement(List<TargetEvidence> answers, List<TargetEvidence>
         return new TargetJudgement(answers, fails);
     }
 
+    /** The reports that count, whatever they say. */
+    public static List<TargetEvidence> current(MeshPicture picture, TargetRecord target) {
+        return picture.targets().getOrDefault(target.getName(), List.of()).stream()
+                .filter(evidence -> isEvidence(picture, target, evidence))
+                .toList();
+    }
+
     private static boolean isEvidence(MeshPicture picture, TargetRecord target, TargetEvidence evidence) {
         boolean alive = picture.membership()
                 .member(evidence.reporter())

@@ -20,6 +20,9 @@ final class CheckLimits {
     static final double P95_RISE_SECONDS = 0.1;
     static final double WAITED_RISE_SECONDS = 0.05;
 
+    /** A smaller rise seldom explains an outage. */
+    static final double HOLD_UP_SECONDS = 0.25;
+
     /** Of fewer calls, the 95th percentile is the slowest one. */
     static final int P95_CALLS_MIN = 20;
 
@@ -39,6 +42,21 @@ final class CheckLimits {
 
     /** From 0.5, a shortage is likely to slow or fail requests. */
     static final double SHORTAGE_SEVERITY = 0.3;
+
+    /** Messages that are closer together are one burst. */
+    static final long SPREAD_MILLIS_MIN = 2_000;
+
+    /** A frequent message has ended after this time. */
+    static final long QUIET_MILLIS = 12_000;
+
+    /** An older change is no finding. */
+    static final long CHANGE_MILLIS = 300_000;
+
+    /** A reload acts at once. */
+    static final long RELOAD_MILLIS = 60_000;
+
+    /** A program that has had more lives than this keeps restarting. */
+    static final int RESTARTS_MIN = 2;
 
     private CheckLimits() {}
 }

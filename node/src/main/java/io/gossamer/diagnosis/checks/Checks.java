@@ -44,16 +44,21 @@ public record Checks(List<Finding> findings, List<Call> healthy) {
                 .forEach((broker, calls) -> backlog(broker, calls).ifPresent(findings::add));
         findings.addAll(logged(snapshot));
         snapshot.getStatesList()
-                .forEach(state -> findings.add(new Finding.Down(state, state.getKind() == State.Kind.HOST ? 1 : 0)));
+                .forEach(
+                        state -> findings.add(new Finding.Down(state, "", state.getKind() == State.Kind.HOST ? 1 : 0)));
         snapshot.getShortagesList().stream()
                 .filter(shortage -> shortage.getSeverity() >= CheckLimits.SHORTAGE_SEVERITY)
-                .forEach(shortage -> findings.add(new Finding.Shortage(shortage, shortage.getSeverity())));
+                .forEach(shortage -> findings.add(new Finding.Shortage(
+                        Finding.host(shortage.getNode()),
+                        shortage.getSummary(),
+                        Timestamps.toMillis(shortage.getOnset()),
+                        shortage.getSeverity())));
         snapshot.getDisksList().stream()
                 .filter(disk -> disk.getUsed() >= CheckLimits.DISK_SHARE)
                 .forEach(disk -> findings.add(new Finding.FullDisk(disk, disk.getUsed())));
         snapshot.getChangesList()
-                .forEach(change ->
-                        findings.add(new Finding.Changed(change, (double) Timestamps.toMillis(change.getAt()))));
+                .forEach(change -> findings.add(new Finding.Changed(
+                        Finding.host(change.getHost()), change, (double) Timestamps.toMillis(change.getAt()))));
         snapshot.getLinksList().forEach(link -> findings.add(new Finding.BadLink(link, 0)));
         return new Checks(findings, healthy);
     }
@@ -107,6 +112,9 @@ public record Checks(List<Finding> findings, List<Call> healthy) {
                 : log.getUsualRecords() == 0
                         || pattern.getRecords() >= CheckLimits.LOG_FACTOR * Math.max(1, usual.getAsDouble());
         double weight = level + 1 - 1.0 / (1 + pattern.getRecords());
-        return differs ? Optional.of(new Finding.Logged(pattern, usual, weight)) : Optional.empty();
+        Component author = Component.newBuilder().setName(pattern.getService()).build();
+        return Optional.of(new Finding.Logged(
+                        author, pattern, usual, Finding.Topic.UNKNOWN, Optional.empty(), true, weight))
+                .filter(any -> differs);
     }
 }

@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.evidence;
 import com.google.protobuf.ByteString;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.config.RuleNames;
+import io.gossamer.detect.target.TargetJudgement;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.RecordedFrame;
 import io.gossamer.storage.trace.LogEntry;
@@ -21,9 +22,9 @@ public final class EvidenceFrames {
                 .filter(target -> targets.test(target.getName()))
                 .forEach(target ->
                         leader.addTargets(target.toBuilder().clearOptions().clearFullUrl()));
-        picture.targets().values().stream()
-                .flatMap(List::stream)
-                .filter(probe -> targets.test(probe.summary().getTarget()))
+        picture.control().targets().values().stream()
+                .filter(target -> targets.test(target.getName()))
+                .flatMap(target -> TargetJudgement.current(picture, target).stream())
                 .forEach(probe -> leader.addProbesBuilder()
                         .setNode(picture.nameOf(probe.reporter()))
                         .setSummary(probe.summary()));

@@ -10,6 +10,7 @@ import io.gossamer.text.Durations;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.OutsideNames;
 import io.gossamer.topology.Product;
 import io.gossamer.topology.WorkloadName;
 import java.time.Duration;
@@ -170,10 +171,7 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
                         + fault.path().get(fault.path().size() - 1).label() + " is overloaded";
             case NO_ANSWER ->
                 subject + " does not answer " + (proof.isMessage() ? "" : connections(proof) + " from ") + caller()
-                        + " in time"
-                        + (fault.culprit().role() == Product.Role.STORE && !scene.has(fault.culprit(), Kind.LOCKED)
-                                ? ", as behind a lock or a slow query"
-                                : "");
+                        + " in time";
             case SATURATED ->
                 subject
                         + (proof.is(Kind.TIMEOUT) ? " times out" : " is saturated")

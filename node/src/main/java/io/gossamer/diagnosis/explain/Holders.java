@@ -4,10 +4,10 @@ import io.gossamer.diagnosis.explain.rules.Fault;
 import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.diagnosis.explain.rules.Scene;
 import io.gossamer.text.Durations;
+import io.gossamer.topology.ClientNames;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
-import io.gossamer.topology.Topology;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -40,8 +40,8 @@ final class Holders {
                 .findFirst()
                 .map(lock -> new Clause(
                         lock,
-                        client(server, lock.pointsAt().orElseThrow(), scene.topology) + " likely holds the lock ("
-                                + lock.quotation() + " for at least " + age(lock) + ")"))
+                        ClientNames.of(server, lock.pointsAt().orElseThrow(), scene.topology)
+                                + " likely holds the lock (" + lock.quotation() + " for at least " + age(lock) + ")"))
                 .or(() -> scene.topology.pointingAt(server, Kind.IN_TRANSACTION).stream()
                         .filter(open -> scene.isRecent(open) && scene.precedes(open) && isLocked(server, scene))
                         .max(Comparator.comparingLong(open -> open.lastMillis() - open.onsetMillis()))
@@ -63,24 +63,6 @@ final class Holders {
 
     private static String age(Observation seen) {
         return Durations.format(Duration.ofSeconds((seen.lastMillis() - seen.onsetMillis()) / 1000));
-    }
-
-    /** The programs that may own the port, or the container that has the address. */
-    private static String client(Entity server, Entity end, Topology topology) {
-        Optional<Entity> container = topology.containerAt(end.name());
-        Optional<String> host = topology.hostOf(end);
-        if (container.isPresent() || host.isEmpty()) {
-            return container.map(Entity::label).orElse("a client at " + end.name());
-        }
-        List<Entity> owners = topology.pointingAt(server, Kind.CONNECTS_FROM).stream()
-                .filter(seen -> seen.entity().node().equals(host.get()) && Math.round(seen.value()) == end.port())
-                .map(Observation::entity)
-                .distinct()
-                .toList();
-        String names = owners.stream().map(Entity::name).sorted().collect(Collectors.joining(" or "));
-        return owners.size() == 1
-                ? owners.get(0).label()
-                : (owners.isEmpty() ? "a client" : names) + " on " + host.get();
     }
 
     /** The sockets of programs with one user may count for each of them. */

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.explain;
 
-import io.gossamer.diagnosis.explain.rules.SiteView;
 import io.gossamer.topology.Entity;
+import io.gossamer.topology.SiteView;
 import io.gossamer.topology.Topology;
 import java.util.Collections;
 import java.util.HashSet;

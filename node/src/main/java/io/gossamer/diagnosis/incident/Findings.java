@@ -3,10 +3,12 @@ package io.gossamer.diagnosis.incident;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Explanation;
 import io.gossamer.diagnosis.explain.Reach;
+import io.gossamer.diagnosis.locate.Located;
 import io.gossamer.proto.AlertRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -64,6 +66,12 @@ public record Findings(
                 : explanation.causes().stream()
                         .filter(cause -> cause.share(SymptomAlerts.id(alert)) >= shareMin)
                         .toList();
+    }
+
+    /** What was found around the victim of the alert's present episode. */
+    Optional<Located> located(AlertRecord alert) {
+        return Optional.ofNullable(explanation.located().get(SymptomAlerts.id(alert)))
+                .filter(any -> seen.contains(SymptomAlerts.episodeId(alert)));
     }
 
     Reach reach(AlertRecord alert) {

@@ -5,6 +5,7 @@ import io.gossamer.alerting.paging.Paging;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.locate.Located;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.TrackedCause;
@@ -12,6 +13,8 @@ import io.gossamer.services.Impact;
 import io.gossamer.services.ServiceAlertConfig;
 import io.gossamer.services.ServiceRule;
 import io.gossamer.services.Symptom;
+import io.gossamer.text.Quotation;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -33,16 +36,20 @@ record IncidentDescription(
         Findings findings,
         ServiceAlertConfig config) {
     private static final String LOSS_SIGNAL = "loss";
+
+    /** An incident keeps what was seen in this time after its page, or after a better cause was found. */
+    private static final long SEEN_NANOS = Duration.ofMinutes(1).toNanos();
+
     private static final int OTHER_LOSSES_MAX = 3;
 
     /** Empty while the cause is unclear. */
     Optional<CauseSuspect> explained() {
-        return explanation().map(this::withLoss);
+        return explanation().map(this::withLoss).map(this::withPage);
     }
 
     /** For a {@code root_cause} alert. */
     CauseSuspect whole() {
-        CauseSuspect suspect = withOtherLosses(withLoss(explanation().orElseGet(this::unclear)));
+        CauseSuspect suspect = withPage(withOtherLosses(withLoss(explanation().orElseGet(this::unclear))));
         if (!group.state().getBrief()) {
             return Headline.addTo(suspect);
         }
@@ -109,16 +116,46 @@ record IncidentDescription(
 
     private CauseSuspect unclear() {
         AlertRecord worst = worst();
-        Optional<Cause> likely = victims().stream()
-                .flatMap(alert -> findings.of(alert, CauseThresholds.SHARE_MIN).stream())
-                .findFirst();
         AlertRecord present = mesh.counts(worst)
                 .map(counts -> worst.toBuilder().setDetails(counts.details()).build())
                 .orElse(worst);
         long onsetMillis = lead.filter(AlertRecord::hasCause)
                 .map(alert -> Timestamps.toMillis(alert.getCause().getOnset()))
                 .orElse(mesh.unixMillisOf(worst.getEpisode().getOnsetNanos()));
-        return IncidentText.unclear(present, victims(), onsetMillis, likely);
+        return IncidentText.unclear(present, victims(), onsetMillis, likely());
+    }
+
+    private Optional<Cause> likely() {
+        return victims().stream()
+                .flatMap(alert -> findings.of(alert, CauseThresholds.SHARE_MIN).stream())
+                .findFirst();
+    }
+
+    private CauseSuspect withPage(CauseSuspect suspect) {
+        CauseSuspect.Page stored =
+                lead.map(alert -> alert.getCause().getPage()).orElse(CauseSuspect.Page.getDefaultInstance());
+        AlertRecord worst = worst();
+        long newsNanos = Math.max(group.state().getOpenedNanos(), group.state().getDiagnosedNanos());
+        boolean open = stored.getLinesCount() == 0 || mesh.stateNanos() - newsNanos < SEEN_NANOS;
+        Optional<Located> located = Stream.concat(Stream.of(worst), victims().stream())
+                .filter(alert -> open && (stored.getLinesCount() == 0 || !Paging.isRecovering(alert)))
+                .flatMap(alert -> findings.located(alert).stream())
+                .findFirst();
+        CauseSuspect.Page.Builder page =
+                IncidentPage.of(suspect, suspect.getKind().equals(Cause.UNKNOWN) ? likely() : latest, located, stored)
+                        .toBuilder();
+        String title = mesh.counts(worst)
+                .map(Phrases::loss)
+                .or(() -> Optional.of(stored.getTitle()).filter(text -> !text.isEmpty()))
+                .or(() -> Optional.of(worst.getSubject() + " keeps logging errors")
+                        .filter(any -> SymptomAlerts.isFlood(worst)))
+                .orElseGet(
+                        () -> worst.getId().equals(lead.map(AlertRecord::getId).orElse(""))
+                                ? ""
+                                : Phrases.shorten(Quotation.firstClause(worst.getSummary()), Headline.LENGTH_MAX));
+        return suspect.toBuilder()
+                .setPage(page.setTitle(suspect.getLoss().isEmpty() ? title : ""))
+                .build();
     }
 
     /** It stays the one that an unclear incident has named. */

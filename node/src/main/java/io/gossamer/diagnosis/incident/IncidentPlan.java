@@ -1,6 +1,5 @@
 package io.gossamer.diagnosis.incident;
 
-import java.util.stream.Stream;
 import io.gossamer.alerting.paging.Announcements;
 import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.paging.PagingLimits;
@@ -34,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Tracks the incidents of one evaluation, gives each the alert that speaks for it, and relates the others to that. It does not decide what is sent. */
 final class IncidentPlan {
@@ -205,7 +205,10 @@ final class IncidentPlan {
         String trouble = CausePlan.trouble(CausePlan.RULE, state.getKey());
         IncidentDescription description = describer(group, open);
         CauseSuspect suspect = description.whole();
-        double loss = outages.diagnoses.explanationOf(state.getCause()).map(Cause::loss).orElse(0.0);
+        double loss = outages.diagnoses
+                .explanationOf(state.getCause())
+                .map(Cause::loss)
+                .orElse(0.0);
         String severity = severity(group, open.isPresent() || state.getBrief() ? 0 : loss);
         detections.put(
                 state.getKey(),
@@ -225,7 +228,8 @@ final class IncidentPlan {
         culpritsLeftBehind(group)
                 .forEach(culprit -> add(
                         culprit,
-                        open.<Relation>map(alert -> new Relation.ExplainedBy(alert.getId())).orElse(ANALYSIS)));
+                        open.<Relation>map(alert -> new Relation.ExplainedBy(alert.getId()))
+                                .orElse(ANALYSIS)));
         if (open.isPresent()) {
             if (!Severities.isAtLeast(severity(group, loss), open.get().getSeverity())) {
                 relationsOf(trouble).add(REST);
@@ -250,7 +254,9 @@ final class IncidentPlan {
             TrackedIncident earlier = alert.getEpisode().getIncident();
             return alert.getEpisode().getCulprit()
                     && earlier.getLeadId().isEmpty()
-                    && earlier.getCause().getCulprit().equals(group.state().getCause().getCulprit())
+                    && earlier.getCause()
+                            .getCulprit()
+                            .equals(group.state().getCause().getCulprit())
                     && !earlier.getKey().equals(group.state().getKey())
                     && group.members().stream()
                             .anyMatch(member -> member.getEpisode().getLeft().equals(earlier.getKey()));

@@ -123,6 +123,7 @@ final class IncidentText {
                 .clearLoss()
                 .clearLossSubject()
                 .setHeadline(headline)
+                .setPage(suspect.getPage().toBuilder().setTitle(headline))
                 .setDescription(description)
                 .setSummary(Phrases.shorten(description, Phrases.SUMMARY_MAX - began.length()) + began)
                 .build();

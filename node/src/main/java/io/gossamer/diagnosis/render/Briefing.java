@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.render;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.checks.Checks;
 import io.gossamer.diagnosis.checks.Finding;
+import io.gossamer.diagnosis.locate.Locate;
 import io.gossamer.proto.BriefingReply;
 import io.gossamer.proto.MeshSnapshot;
 import io.gossamer.proto.MeshSnapshot.Call;
@@ -55,18 +56,12 @@ public final class Briefing {
                         .setText(line(FindingText.of(finding, snapshot.getEndMillis())))));
         List<String> healthy = checks.healthy().stream()
                 .sorted(Comparator.comparingLong((Call call) -> -call.getNow().getCalls()))
-                .map(call -> Figures.name(call) + (showsErrors(call) ? "" : " (speed only)"))
+                .map(call -> Figures.name(call) + (Locate.showsErrors(call) ? "" : " (speed only)"))
                 .distinct()
                 .toList();
         return reply.setOmitted(checks.findings().size() - reply.getLinesCount())
                 .setAsUsual(Escape.line(Figures.list(healthy, HEALTHY_NAMED)))
                 .addAllUnseen(unseen(snapshot.getGapsList()));
-    }
-
-    /** Packets show no error inside TLS, or in a protocol that is not recognised. Only their figures have an accuracy. */
-    private static boolean showsErrors(Call call) {
-        return call.getNow().getAccuracy().isEmpty()
-                || call.getNow().getProtocolsList().stream().anyMatch(protocol -> !protocol.equals("tls"));
     }
 
     /** The kinds take turns, so that a flood of one hides no other. */
@@ -91,15 +86,15 @@ public final class Briefing {
     private static Kind kind(Finding finding) {
         return switch (finding) {
             case Finding.Down _ -> Kind.DOWN;
-            case Finding.Shortage _, Finding.FullDisk _ -> Kind.AT_LIMIT;
+            case Finding.Shortage _, Finding.FullDisk _, Finding.Locked _ -> Kind.AT_LIMIT;
             case Finding.Changed _ -> Kind.CHANGED;
-            case Finding.Failing _ -> Kind.FAILING;
+            case Finding.Failing _, Finding.Probed _ -> Kind.FAILING;
             case Finding.Slow _ -> Kind.SLOW;
             case Finding.Logged _ -> Kind.LOGGED;
             case Finding.BadLink _ -> Kind.BAD_LINK;
             case Finding.Backlog _ -> Kind.BACKLOG;
             case Finding.Silent _ -> Kind.SILENT;
-            case Finding.Busier _ -> Kind.BUSIER;
+            case Finding.Busier _, Finding.Risen _ -> Kind.BUSIER;
         };
     }
 

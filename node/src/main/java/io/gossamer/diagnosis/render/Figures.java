@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis.render;
 
+import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.proto.MeshSnapshot.Call;
 import io.gossamer.proto.MeshSnapshot.Component;
 import io.gossamer.text.Escape;
-import io.gossamer.text.Quotation;
 import io.gossamer.text.VisitorText;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -16,7 +16,7 @@ import java.util.Locale;
 /** Writes numbers, times, names and quotations. */
 final class Figures {
     private static final int NAME_MAX = 64;
-    private static final int QUOTATION_MAX = 200;
+    private static final int QUOTATION_MAX = 180;
     private static final MathContext TWO_DIGITS = new MathContext(2);
     private static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -73,6 +73,10 @@ final class Figures {
     }
 
     static String quote(String text) {
-        return '"' + Quotation.shorten(VisitorText.removeSentencesFrom(text).strip(), QUOTATION_MAX) + '"';
+        return '"'
+                + ErrorMeaning.shorten(
+                        VisitorText.removeSentencesFrom(text).strip().replaceFirst("^\"([^\"]*)\"$", "$1"),
+                        QUOTATION_MAX)
+                + '"';
     }
 }

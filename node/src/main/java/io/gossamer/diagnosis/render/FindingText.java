@@ -11,7 +11,6 @@ import static io.gossamer.diagnosis.render.Figures.time;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.checks.Finding;
 import io.gossamer.proto.CallPairStats;
-import io.gossamer.proto.Change;
 import io.gossamer.proto.LogPattern;
 import io.gossamer.proto.MeshSnapshot.Call;
 import io.gossamer.proto.MeshSnapshot.State;
@@ -32,8 +31,12 @@ final class FindingText {
 
     private static String clause(Finding finding, long endMillis) {
         return switch (finding) {
-            case Finding.Down down -> down(down.state(), endMillis);
-            case Finding.Shortage each -> each.shortage().getSummary().replaceFirst("\\.$", "");
+            case Finding.Down down ->
+                down.statement().isEmpty() ? down(down.state(), endMillis) : withoutStop(down.statement());
+            case Finding.Shortage each -> withoutStop(each.statement());
+            case Finding.Probed probed -> "Probes of " + name(probed.subject()) + " fail: " + quote(probed.error());
+            case Finding.Risen risen -> risen(risen);
+            case Finding.Locked locked -> locked(locked, endMillis);
             case Finding.FullDisk full ->
                 "%s on %s has %s of its %s in use"
                         .formatted(
@@ -41,12 +44,14 @@ final class FindingText {
                                 name(full.disk().getNode()),
                                 percent(full.disk().getUsed()),
                                 full.disk().getInodes() ? "inodes" : "space");
-            case Finding.Changed changed -> changed(changed.change(), endMillis);
+            case Finding.Changed changed -> changed(changed, endMillis);
             case Finding.Failing failing -> name(failing.call()) + ": " + failing(failing);
             case Finding.Slow slow -> name(slow.call()) + ": " + slow(slow);
             case Finding.Silent silent -> rate(silent.call());
             case Finding.Busier busier -> rate(busier.call());
             case Finding.Logged logged -> logged(logged, endMillis);
+            case Finding.BadLink bad
+            when !bad.link().getStatement().isEmpty() -> withoutStop(bad.link().getStatement());
             case Finding.BadLink bad ->
                 "The link %s → %s: %s"
                         .formatted(
@@ -68,6 +73,12 @@ final class FindingText {
         String condition = switch (state.getState()) {
             case "suspect", "unreachable", "dead" -> "does not answer";
             case "stopped" -> state.getKind() == State.Kind.HOST ? "has stopped its daemon" : "was stopped";
+            case "ended" -> "has not been seen running";
+            case "not_listening" -> "has not been seen listening";
+            case "restarting" -> "ends soon after each start";
+            case "frozen" -> "is frozen: its process is suspended";
+            case "closed" -> "no longer listens on " + state.getEndpoint();
+            case "loopback" -> "listens only on localhost inside its container";
             case "failed" -> "has failed";
             case "crash_loop" -> "keeps crashing";
             case "out_of_descriptors" -> "has no file descriptors left";
@@ -75,12 +86,54 @@ final class FindingText {
             default -> "is " + state.getState();
         };
         return subject + name(state.getComponent()) + " " + condition
-                + (state.getSinceMillis() > 0 ? ", since " + time(state.getSinceMillis(), endMillis) : "")
+                + (state.getSinceMillis() > 0
+                        ? (condition.startsWith("has not") ? "" : ",") + " since "
+                                + time(state.getSinceMillis(), endMillis)
+                        : "")
                 + (state.getError().isEmpty() ? "" : ": " + quote(state.getError()));
     }
 
-    private static String changed(Change change, long endMillis) {
-        return time(Timestamps.toMillis(change.getAt()), endMillis) + ": " + change.getSummary();
+    private static String withoutStop(String sentence) {
+        return sentence.replaceFirst("\\.$", "");
+    }
+
+    private static String changed(Finding.Changed changed, long endMillis) {
+        String summary = changed.change().getSummary();
+        return time(changed.sinceMillis(), endMillis) + ": "
+                + (summary.isEmpty() ? name(changed.subject()) + " started" : summary);
+    }
+
+    private static String risen(Finding.Risen risen) {
+        String own = name(risen.subject());
+        String pair = own + risen.callee().map(callee -> " → " + name(callee)).orElse("") + ": ";
+        long value = Math.round(risen.value());
+        String connections = count(value, "connection");
+        String usual = ", usually " + (risen.usual() == 0 ? "none" : number(risen.usual()));
+        return switch (risen.gauge()) {
+            case WAITING -> pair + connections + " waiting for a reply" + usual;
+            case LINGERING -> pair + connections + " staying open" + usual;
+            case UNANSWERED -> pair + connections + " on which no packet is answered";
+            case LOOKUPS -> pair + count(value, "DNS lookup") + " without a reply";
+            case HELD -> pair + connections + " open" + usual;
+            case QUEUED -> own + " has yet to accept " + connections + usual;
+            case OWED -> own + " has yet to answer on " + connections + usual;
+            case UNSENT_BYTES -> pair + number(risen.value() / 1e3) + " kB waiting to be sent";
+            case CORES -> own + " uses " + number(risen.value()) + " CPU cores" + usual;
+            case HOST_SHARE -> own + " uses " + percent(risen.value()) + " of its host's CPU";
+            case FAILED_REQUESTS -> own + " answered " + risen.detail() + " at least " + count(value, "time");
+            case REQUESTS ->
+                own + " gets " + number(risen.value()) + " requests a second" + usual
+                        + (risen.detail().isEmpty() ? "" : ", mostly " + risen.detail());
+            case SERIES -> own + ": " + name(risen.detail()) + " is " + number(risen.value()) + usual;
+        };
+    }
+
+    private static String locked(Finding.Locked locked, long endMillis) {
+        String since = " since " + time(locked.sinceMillis(), endMillis);
+        return locked.waiting() == 0
+                ? locked.holder() + " has had a transaction open at " + name(locked.subject()) + since
+                : name(locked.subject()) + " has " + count(locked.waiting(), "session")
+                        + " waiting for a lock; that of " + locked.holder() + " has been " + locked.activity() + since;
     }
 
     private static String noun(Call call) {
@@ -98,7 +151,8 @@ final class FindingText {
                 .mapToObj(share -> ", usually " + (share == 0 ? "none" : percent(share)))
                 .findFirst()
                 .orElse("");
-        return failing.count() + " of " + count(now.getCalls(), noun(failing.call())) + " " + outcome + usual
+        return (now.getAccuracy().equals("estimated") ? "about " : "") + failing.count() + " of "
+                + count(now.getCalls(), noun(failing.call())) + " " + outcome + usual
                 + reason(now.getCommonestError(), failing);
     }
 
@@ -154,6 +208,8 @@ final class FindingText {
     private static String logged(Finding.Logged logged, long endMillis) {
         LogPattern pattern = logged.pattern();
         String usual = logged.usualRecords().stream()
+                // The sources of an analysis know only that it was too rare to have a usual rate.
+                .filter(records -> records > 0 || logged.topic() == Finding.Topic.UNKNOWN)
                 .mapToObj(records -> ", usually " + (records == 0 ? "never" : number(records)))
                 .findFirst()
                 .orElse("");

@@ -98,7 +98,7 @@ final class CallFigures {
     }
 
     /** A call whose program is unknown has its host as the caller, and may be that of any program there. */
-    private static Call ofBareHost(Call pair) {
+    static Call ofBareHost(Call pair) {
         Call.Builder bare = pair.toBuilder();
         bare.getCallerBuilder().setName(pair.getCaller().getNode());
         return bare.build();

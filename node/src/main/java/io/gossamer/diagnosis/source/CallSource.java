@@ -138,7 +138,7 @@ public final class CallSource implements Source {
                 > Math.max(PAUSE_MILLIS, Math.min(4 * PAUSE_MILLIS, (run.lastMillis() - run.onsetMillis()) / 2));
     }
 
-    private Entity caller(CallParty party) {
+    static Entity caller(CallParty party) {
         return switch (party.getKind()) {
             case PROGRAM -> Entity.instance(party.getNode(), party.getProgram());
             case HOST -> Entity.host(party.getNode());

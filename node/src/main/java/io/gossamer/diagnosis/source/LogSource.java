@@ -255,7 +255,8 @@ public final class LogSource implements Source {
         Map<List<?>, Observation> scattered = new LinkedHashMap<>();
         Set<String> ofCalls = new HashSet<>();
         patterns.forEach((key, occurrences) -> risen(key, occurrences.timeline, inquiry)
-                .map(seen -> seen.quoting(occurrences.quotation))
+                .map(seen ->
+                        seen.quoting(ErrorMeaning.shorten(occurrences.quotation, Observation.QUOTATION_LENGTH_MAX)))
                 .ifPresent(seen -> {
                     occurrences.nameOfBlamed.ifPresent(name -> facts.add(
                             Observation.of(key.blamed().orElseThrow(), Observation.Kind.NAMED, 0, inquiry.nowMillis())

@@ -404,7 +404,7 @@ final class UnitTracker {
                 .setSummary(condition.getSummary()
                         + (others.isEmpty() ? "" : "; " + others + " stopped with it")
                         + (waiting.isEmpty() ? "" : "; " + waiting + " cannot start without it")
-                        + LastLines.ending(lines))
+                        + LastLines.endingWithError(lines))
                 .clearEvidence()
                 .addAllEvidence(lines.stream().distinct().toList())
                 .build();

@@ -52,7 +52,8 @@ public final class EmailNotifier extends AddressedNotifier {
             Scalars.of("an e-mail address", text -> address(text).toUnicodeString(), Scalars::quote);
     private static final ConfigKey<String> FROM = ConfigKey.field("from", ADDRESS);
     private static final ConfigKey<List<String>> TO = ConfigKey.field("to", Plurals.list(ADDRESS, 100));
-    private static final ConfigKey<String> SUBJECT = ConfigKey.field("subject", MessageTemplate.SOURCE, "{{title}}");
+    private static final ConfigKey<String> SUBJECT =
+            ConfigKey.field("subject", MessageTemplate.SOURCE, MessageTemplate.DEFAULT_TITLE);
     private static final ConfigKey<String> HTML = ConfigKey.field("html", MessageTemplate.SOURCE);
 
     public static final ReceiverType TYPE = new ReceiverType(
@@ -85,15 +86,18 @@ public final class EmailNotifier extends AddressedNotifier {
             <html lang="en"><head><meta name="viewport" content="width=device-width"></head><body style="font-family:sans-serif;line-height:1.4;overflow-wrap:anywhere">
             {{#alerts}}
             <div style="border-left:4px solid {{#firing}}#c62828{{/firing}}{{#resolved}}#2e7d32{{/resolved}};padding-left:12px;margin:16px 0">
-            <div style="font-size:18px"><b><a href="{{link}}">{{headline}}</a></b></div>
-            <p>{{#lapsed}}NOT RECOVERED{{/lapsed}}{{^lapsed}}{{state}}{{/lapsed}} ({{severity}}). Since {{onset}}{{#resolved}}, {{#lapsed}}alert closed{{/lapsed}}{{^lapsed}}ended{{/lapsed}} {{until}} after {{lasted}}: {{resolveReason}}{{/resolved}}</p>
+            <div style="font-size:18px"><b><a href="{{link}}">{{statement}}</a></b></div>
+            {{#resolved}}<p>{{#lapsed}}NOT RECOVERED. Closed{{/lapsed}}{{^lapsed}}Ended{{/lapsed}} after {{lasted}}, at {{until}}: {{resolveReason}}</p>{{/resolved}}
+            {{#firing}}
+            {{#likelyCause}}<p><b>{{likelyCause}}</b></p>{{/likelyCause}}
+            {{#seen}}<p>Seen {{seen}}</p>{{/seen}}
+            <ul style="padding-left:20px">{{#lines}}<li>{{.}}</li>{{/lines}}</ul>
+            {{#asUsual}}<p>As usual: {{asUsual}}</p>{{/asUsual}}
+            {{#also}}<div>Also: {{.}}</div>{{/also}}
             {{#escalatedFrom}}<p><b>Escalated,</b> because {{escalatedFrom}} did not acknowledge.</p>{{/escalatedFrom}}
-            {{#description}}<p>{{description}}</p>{{/description}}
-            {{#firstStep}}<p><b>First step:</b> {{firstStep}}</p>{{/firstStep}}
-            {{#affected}}<p><b>Affected:</b> {{affected}}</p>{{/affected}}
-            {{#changes}}<div><b>Change:</b> {{.}}</div>{{/changes}}
-            <ul style="padding-left:20px">{{#findings}}<li>{{.}}</li>{{/findings}}</ul>
             {{#traces}}{{#-first}}<p>Example traces:{{/-first}} <a href="{{url}}">{{id}}</a>{{#-last}}</p>{{/-last}}{{/traces}}
+            <p>Since {{onset}} ({{severity}} {{rule}})</p>
+            {{/firing}}
             </div>
             {{/alerts}}
             {{#more}}<p>... and {{more}} more. In total: {{totals}}</p>{{/more}}
@@ -116,7 +120,7 @@ public final class EmailNotifier extends AddressedNotifier {
         to = settings.nonEmpty(TO).stream().map(EmailNotifier::address).toArray(InternetAddress[]::new);
         client = new SmtpClient(settings, context, !(from.getAddress() + recipients()).matches("\\p{ASCII}*"));
         subject = new MessageTemplate(settings.get(SUBJECT), Escape::line);
-        text = settings.text(Escape::line);
+        text = settings.text(settings.get(SUBJECT), Escape::line);
         // Mail clients prefer HTML, so the default HTML would hide a custom text.
         html = new MessageTemplate(
                 settings.find(HTML).orElse(settings.find(ReceiverSettings.TEXT).isPresent() ? "" : DEFAULT_HTML),

@@ -23,8 +23,8 @@ final class PassiveChecks {
     static final ConfigKey<String> SERVICE = ConfigKey.field("service", MessageTemplate.SOURCE, "gossamer");
 
     private static final int OUTPUT_MAX = 1_000;
-    private static final String DEFAULT_TEXT =
-            "{{title}}{{#firing}} since {{onset}}: {{description}}{{/firing}}{{#resolved}} ({{resolveReason}}){{/resolved}} {{link}}";
+    private static final String DEFAULT_TEXT = MessageTemplate.DEFAULT_LINE
+            + "{{#firing}}, since {{onset}}{{#lines}}; {{.}}{{/lines}}{{/firing}}{{#resolved}} ({{resolveReason}}){{/resolved}} {{link}}";
 
     private final MessageTemplate host;
     private final MessageTemplate service;

@@ -44,7 +44,8 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
     public static final ConfigKey<String> PASSWORD =
             ConfigKey.field("password", Scalars.line()).asSecret();
     public static final ConfigKey<Path> CA_FILE = ConfigKey.field("ca_file", Scalars.path());
-    public static final ConfigKey<String> TITLE = ConfigKey.field("title", MessageTemplate.SOURCE, "{{title}}");
+    public static final ConfigKey<String> TITLE =
+            ConfigKey.field("title", MessageTemplate.SOURCE, MessageTemplate.DEFAULT_TITLE);
     public static final ConfigKey<String> TEXT = ConfigKey.field("text", MessageTemplate.SOURCE);
     public static final ConfigKey<Duration> REFRESH = ConfigKey.field("refresh", Quantity.duration("1s", "1h"), "1m");
 
@@ -92,9 +93,15 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
                         new RateLimit(limit.get().get(MESSAGES), limit.get().get(PER)));
     }
 
-    /** The configured message body, or the default one. */
-    public MessageTemplate text(UnaryOperator<String> escape) {
-        return new MessageTemplate(find(TEXT).orElse(MessageTemplate.DEFAULT_TEXT), escape);
+    /** The configured message body, or the default one. That begins with the default title, unless the title's template has it. */
+    public MessageTemplate text(String title, UnaryOperator<String> escape) {
+        return new MessageTemplate(
+                find(TEXT)
+                        .orElse(
+                                title.contains(MessageTemplate.DEFAULT_TITLE)
+                                        ? MessageTemplate.DEFAULT_TEXT
+                                        : MessageTemplate.DEFAULT_MESSAGE),
+                escape);
     }
 
     /** Equal on nodes that would notify the same people. Passwords, which could be guessed from it, and file names are left out. */

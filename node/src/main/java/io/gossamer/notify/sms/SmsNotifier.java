@@ -53,8 +53,8 @@ public final class SmsNotifier extends AddressedNotifier {
             SmsNotifier::new);
 
     private static final String DEFAULT_TEXT =
-            "{{title}}{{#escalatedFrom}}, unacknowledged by {{escalatedFrom}}{{/escalatedFrom}}"
-                    + "{{#firing}} ({{sinceTime}}). {{#firstStep}}{{firstStep}} {{/firstStep}}{{description}}{{/firing}}"
+            MessageTemplate.DEFAULT_LINE + "{{#escalatedFrom}}, unacknowledged by {{escalatedFrom}}{{/escalatedFrom}}"
+                    + "{{#firing}} ({{sinceTime}}){{#lines}}{{#-first}}. {{.}}{{/-first}}{{/lines}}{{/firing}}"
                     + "{{#resolved}} after {{lasted}} ({{resolveReason}}){{/resolved}} {{link}}";
     private static final int RENDERED_MAX = 2_000;
 

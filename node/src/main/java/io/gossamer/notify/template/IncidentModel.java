@@ -33,7 +33,7 @@ final class IncidentModel {
     }
 
     /** A first message is titled by its own trouble. */
-    private static boolean announcesFailures(AlertNotification alert) {
+    static boolean announcesFailures(AlertNotification alert) {
         return alert.getLateFailuresCount() > 0 && alert.getSequence() != 1;
     }
 
@@ -122,7 +122,7 @@ final class IncidentModel {
                 + (count > AFFECTED_MAX ? " and " + (count - AFFECTED_MAX) + " more" : "");
     }
 
-    private static String withoutRepeatedError(CauseSuspect.Evidence evidence, String description) {
+    static String withoutRepeatedError(CauseSuspect.Evidence evidence, String description) {
         return !evidence.getBrief().isEmpty() && description.contains(evidence.getQuotation())
                 ? evidence.getBrief()
                 : evidence.getText();

@@ -45,6 +45,7 @@ public final class MessageModel {
             "link",
             "alerts",
             "title",
+            "heading",
             "count",
             "grouped",
             "more",
@@ -58,8 +59,9 @@ public final class MessageModel {
             "from",
             "unicode");
 
-    static final List<String> NAMES =
-            Stream.concat(OWN_NAMES.stream(), IncidentModel.NAMES.stream()).toList();
+    static final List<String> NAMES = Stream.of(OWN_NAMES, IncidentModel.NAMES, PageModel.NAMES)
+            .flatMap(List::stream)
+            .toList();
 
     static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -90,8 +92,25 @@ public final class MessageModel {
         return alerts.get(0);
     }
 
+    /** The title of the default message, such as {@code [FIRING] db1 is unreachable}. */
+    public String heading() {
+        return tag() + new PageModel(mostUrgent()).statement() + others();
+    }
+
+    private String others() {
+        return size() > 1 ? " (and " + (size() - 1) + " more)" : "";
+    }
+
     /** For example {@code [FIRING:2] node_unreachable: db1, db2}. Incidents are named by their headlines. */
     public String title() {
+        return tag()
+                + (alerts.stream().allMatch(IncidentModel::hasHeadline)
+                        ? IncidentModel.headline(mostUrgent()) + others()
+                        : some(alerts, AlertNotification::getRule) + ": "
+                                + some(alerts, AlertNotification::getSubject));
+    }
+
+    private String tag() {
         long firing = alerts.stream().filter(Message::isFiring).count();
         long lapsed = alerts.stream().filter(AlertNotification::getLapsed).count();
         long resolved = size() - firing - lapsed;
@@ -100,10 +119,7 @@ public final class MessageModel {
                 + (lapsed > 0 ? " NOT RECOVERED:" + lapsed : "");
         String single = lapsed > 0 ? "NOT RECOVERED" : state(mostUrgent());
         String state = size() == 1 ? single : (message.kind() == Message.Kind.SUMMARY ? "SUMMARY" : "") + counts;
-        String what = alerts.stream().allMatch(IncidentModel::hasHeadline)
-                ? IncidentModel.headline(mostUrgent()) + (size() > 1 ? " (and " + (size() - 1) + " more)" : "")
-                : some(alerts, AlertNotification::getRule) + ": " + some(alerts, AlertNotification::getSubject);
-        return "[" + state.strip() + "] " + what;
+        return "[" + state.strip() + "] ";
     }
 
     public String link() {
@@ -135,6 +151,7 @@ public final class MessageModel {
                         .map(alert -> of(alert, evidenceMax))
                         .toList());
         variables.put("title", title());
+        variables.put("heading", heading());
         variables.put("link", link());
         variables.put("count", size());
         variables.put("grouped", size() > 1);
@@ -149,6 +166,7 @@ public final class MessageModel {
 
     private Map<String, Object> of(AlertNotification alert, int evidenceMax) {
         Map<String, Object> variables = new HashMap<>(IncidentModel.variables(alert, webUrl, evidenceMax));
+        variables.putAll(new PageModel(alert).variables(evidenceMax));
         variables.put("alertId", alert.getAlertId());
         variables.put("rule", alert.getRule());
         variables.put("severity", alert.getSeverity());

@@ -19,33 +19,44 @@ import java.util.function.UnaryOperator;
 
 /** A compiled Mustache template whose variables are escaped for one channel. Thread-safe. */
 public final class MessageTemplate {
-    /** Impact and cause first; then what to do, the time, the changes, the evidence and links. */
+    public static final String DEFAULT_TITLE = "{{heading}}";
+
+    /** The title with the cause, for a receiver that shows only one line. */
+    public static final String DEFAULT_LINE =
+            "{{heading}}{{#firing}}{{#likelyCause}}. {{likelyCause}}{{/likelyCause}}{{/firing}}";
+
+    /** It stands below the title, which states the first alert. A resolution adds one line. */
     public static final String DEFAULT_TEXT = """
             {{#alerts}}
-            {{#lapsed}}NOT RECOVERED{{/lapsed}}{{^lapsed}}{{state}}{{/lapsed}} ({{severity}}) {{headline}}
+            {{^-first}}
+
+            [{{#lapsed}}NOT RECOVERED{{/lapsed}}{{^lapsed}}{{state}}{{/lapsed}}] {{statement}}
+            {{/-first}}
+            {{#resolved}}
+            {{#lapsed}}Closed{{/lapsed}}{{^lapsed}}Ended{{/lapsed}} after {{lasted}}, at {{until}}: {{resolveReason}}
+            {{/resolved}}
+            {{#firing}}
+            {{#likelyCause}}
+            {{likelyCause}}
+
+            {{/likelyCause}}
+            {{#seen}}
+            Seen {{seen}}
+            {{/seen}}
+            {{#lines}}
+            • {{.}}
+            {{/lines}}
+            {{#asUsual}}
+            As usual: {{asUsual}}
+            {{/asUsual}}
+            {{#also}}
+            Also: {{.}}
+            {{/also}}
             {{#escalatedFrom}}
             Escalated, because {{escalatedFrom}} did not acknowledge.
             {{/escalatedFrom}}
-            {{#description}}
-            {{description}}
-            {{/description}}
-            {{#firstStep}}
-            First step: {{firstStep}}
-            {{/firstStep}}
-            Since {{onset}}{{#resolved}}, {{#lapsed}}alert closed{{/lapsed}}{{^lapsed}}ended{{/lapsed}} {{until}} after {{lasted}}: {{resolveReason}}{{/resolved}}
-            {{#affected}}
-            Affected: {{affected}}
-            {{/affected}}
-            {{#changes}}
-            Change: {{.}}
-            {{/changes}}
-            {{#findings}}
-            - {{.}}
-            {{/findings}}
-            {{#traces}}
-            Example trace: {{{url}}}
-            {{/traces}}
-
+            Since {{onset}} ({{severity}} {{rule}})
+            {{/firing}}
             {{/alerts}}
             {{#more}}
             ... and {{more}} more. In total: {{totals}}
@@ -55,6 +66,9 @@ public final class MessageTemplate {
             {{/stillFiring}}
             Open in Gossamer (cluster {{cluster}}): {{{link}}}
             """;
+
+    /** For a text that stands alone, or below a title that does not state the trouble. */
+    public static final String DEFAULT_MESSAGE = DEFAULT_TITLE + "\n" + DEFAULT_TEXT;
 
     /** The configuration type of a template, which rejects syntax errors and unknown variables. */
     public static final ValueType<String> SOURCE =
@@ -110,7 +124,7 @@ public final class MessageTemplate {
     /** For a field that must not be empty: falls back to the default title if the template produces nothing. */
     public String renderOrTitle(MessageModel model, int lengthMax) {
         String text = render(model, lengthMax);
-        return text.isEmpty() ? Quotation.cut(Escape.line(model.title()), lengthMax) : text;
+        return text.isEmpty() ? Quotation.cut(Escape.line(model.heading()), lengthMax) : text;
     }
 
     /** Returns the source, or throws IllegalArgumentException for a syntax error or an unknown variable. */

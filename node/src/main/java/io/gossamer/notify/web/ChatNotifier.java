@@ -83,7 +83,7 @@ public final class ChatNotifier extends BlockingNotifier {
         this.http = new HttpReceiver(settings, context, url);
         this.format = format;
         this.title = new MessageTemplate(settings.get(ReceiverSettings.TITLE), Escape::line);
-        this.text = settings.text(format.escape());
+        this.text = settings.text(settings.get(ReceiverSettings.TITLE), format.escape());
     }
 
     private static JsonObject with(JsonObject envelope, String name, Optional<?> value) {

@@ -48,7 +48,7 @@ public final class GroupWebhookNotifier extends BlockingNotifier {
         headers = new HeaderTemplates(settings);
         http = new HttpReceiver(settings, context, settings.get(HttpReceiver.URL), headers.literal());
         contentType = type;
-        text = settings.text(Escape::line);
+        text = settings.text("", Escape::line);
         try {
             body = settings.find(BODY)
                     .map(MessageTemplate::validated)

@@ -29,8 +29,12 @@ public final class PagerDutyNotifier extends BlockingNotifier {
     private static final ConfigKey<String> ROUTING_KEY =
             ConfigKey.field("routing_key", Scalars.line()).asSecret();
 
-    public static final ReceiverType TYPE = ReceiverType.http(
-            "pagerduty", PagerDutyNotifier::new, ROUTING_KEY, ReceiverSettings.TITLE, ReceiverSettings.TEXT);
+    /** A call or a text message from PagerDuty has only this. */
+    private static final ConfigKey<String> TITLE =
+            ConfigKey.field("title", MessageTemplate.SOURCE, MessageTemplate.DEFAULT_LINE);
+
+    public static final ReceiverType TYPE =
+            ReceiverType.http("pagerduty", PagerDutyNotifier::new, ROUTING_KEY, TITLE, ReceiverSettings.TEXT);
 
     private static final int SUMMARY_MAX = 1_024;
 
@@ -49,8 +53,8 @@ public final class PagerDutyNotifier extends BlockingNotifier {
                 context,
                 settings.find(HttpReceiver.URL).orElse(Url.http("https://events.pagerduty.com/v2/enqueue")));
         routingKey = settings.get(ROUTING_KEY);
-        title = new MessageTemplate(settings.get(ReceiverSettings.TITLE), Escape::line);
-        text = settings.text(Escape::line);
+        title = new MessageTemplate(settings.get(TITLE), Escape::line);
+        text = settings.text(settings.get(TITLE), Escape::line);
     }
 
     @Override

@@ -39,7 +39,6 @@ public final class FailureText {
             case DROPPED ->
                 isShutOut(failures)
                         ? "gets no further than the first few messages with " + caller
-                                + ", as when a login or a key is rejected"
                         : "closes the connections of " + caller
                                 + (failures.getCode().equals(CallTotals.CUT_OFF)
                                         ? " before its replies are complete"

@@ -60,7 +60,9 @@ class PagingSimulationTest {
     /** Further seeds have found these. */
     @ParameterizedTest
     @ValueSource(
-            longs = {643, 10_129, 10_214, 12_110, 12_684, 13_650, 13_704, 14_543, 17_344, 17_594, 19_131, 20_132, 20_665, 20_780, 21_723
+            longs = {
+                643, 10_129, 10_214, 12_110, 12_684, 13_650, 13_704, 14_543, 17_344, 17_594, 19_131, 20_132, 20_665,
+                20_780, 21_723
             })
     void aRareOrderOfEventsLosesNoPage(long seed) {
         Scenario scenario = Scenario.draw(seed);

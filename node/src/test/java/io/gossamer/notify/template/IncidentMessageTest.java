@@ -33,29 +33,74 @@ class IncidentMessageTest {
         return TextFormat.parse(INCIDENT, AlertNotification.class).toBuilder();
     }
 
+    /** As a receiver without a field for the title shows it. */
     private static String text(AlertNotification.Builder alert) {
-        return new MessageTemplate(MessageTemplate.DEFAULT_TEXT, Escape::line).render(model(alert), 10_000);
+        return new MessageTemplate(MessageTemplate.DEFAULT_MESSAGE, Escape::line).render(model(alert), 10_000);
+    }
+
+    private static String render(String template, AlertNotification.Builder alert) {
+        return new MessageTemplate(template, Escape::line).render(model(alert), 10_000);
+    }
+
+    private static AlertNotification.Builder measured() throws Exception {
+        AlertNotification.Builder alert = incident();
+        TextFormat.merge("""
+                service: "shop" mechanism: "limit" loss: "98% of requests to shop fail"
+                page {
+                  cause: "Likely cause: MariaDB on db-1 is at a limit" start { seconds: 47661 } end { seconds: 47675 }
+                  lines: ["one", "two", "three", "four", "five", "six"] as_usual: "Redis on db-1"
+                }
+                """, alert.getCauseBuilder());
+        return alert;
     }
 
     @Test
-    void leadsWithImpactAndCauseAndSaysEachFactOnce() throws Exception {
-        assertThat(model(incident()).title())
-                .isEqualTo("[FIRING] 83% of POST /orders requests fail since checkout 1.1.0");
-        assertThat(text(incident())).isEqualTo("""
-                FIRING (critical) 83% of POST /orders requests fail since checkout 1.1.0
-                checkout version 1.1.0: INSERT INTO orders fails with "no column gift_wrap".
-                First step: Roll back checkout version 1.1.0.
-                Since 1970-01-01 13:14:21 UTC
-                Affected: storefront
-                Change: checkout 1.1.0 was deployed at 13:14:20 UTC
-                - In 10 sampled traces, the failure begins at calls to postgresql.
-                Example trace: https://mesh/#/trace/789f9b59cbc5a23c04ecd7e1fdc4f865
+    void statesTheImpactOnceThenTheCauseAndFiveMeasurements() throws Exception {
+        assertThat(text(measured())).isEqualTo("""
+                [FIRING] 98% of requests to shop fail
+                Likely cause: MariaDB on db-1 is at a limit
 
+                Seen 13:14:21–13:14:35 UTC
+                • one
+                • two
+                • three
+                • four
+                • five
+                As usual: Redis on db-1
+                Also: storefront is affected
+                Since 1970-01-01 13:14:21 UTC (critical root_cause)
                 Open in Gossamer (cluster shop): https://mesh/#/incident/a1""");
+        assertThat(render(MessageTemplate.DEFAULT_LINE, measured()))
+                .isEqualTo("[FIRING] 98% of requests to shop fail. Likely cause: MariaDB on db-1 is at a limit");
     }
 
     @Test
-    void anAlertAboutAProgramThatLeadsAnIncidentAlsoLeadsWithTheImpact() throws Exception {
+    void theReleasedVariablesKeepTheirValues() throws Exception {
+        assertThat(render(
+                                "{{title}}|{{description}}|{{firstStep}}|{{affected}}|{{#changes}}{{.}}{{/changes}}|"
+                                        + "{{#findings}}{{.}}{{/findings}}|{{#traces}}{{{url}}}{{/traces}}",
+                                incident())
+                        .split("\\|", -1))
+                .containsExactly(
+                        "[FIRING] 83% of POST /orders requests fail since checkout 1.1.0",
+                        "checkout version 1.1.0: INSERT INTO orders fails with \"no column gift_wrap\".",
+                        "Roll back checkout version 1.1.0.",
+                        "storefront",
+                        "checkout 1.1.0 was deployed at 13:14:20 UTC",
+                        "In 10 sampled traces, the failure begins at calls to postgresql.",
+                        "https://mesh/#/trace/789f9b59cbc5a23c04ecd7e1fdc4f865");
+    }
+
+    @Test
+    void anIncidentThatWasStoredWithoutAPageShowsItsEvidence() throws Exception {
+        assertThat(text(incident()))
+                .startsWith("[FIRING] 83% of POST /orders requests fail since checkout 1.1.0\n")
+                .contains("• In 10 sampled traces, the failure begins at calls to postgresql\n")
+                .containsOnlyOnce("no column gift_wrap");
+    }
+
+    @Test
+    void anAlertAboutAProgramThatLeadsAnIncidentIsItsCause() throws Exception {
         AlertNotification.Builder alert = incident()
                 .setRule("program_stuck")
                 .setSubject("Redis on h2")
@@ -65,18 +110,38 @@ class IncidentMessageTest {
         alert.getCauseBuilder().clearHeadline().setLoss("100% of requests to shop fail");
         assertThat(model(alert).title()).isEqualTo("[FIRING] 100% of requests to shop fail: Redis on h2 is frozen");
         assertThat(text(alert))
-                .contains("its process is suspended.\nFirst step: Resume or restart Redis on h2.")
+                .startsWith("[FIRING] 100% of requests to shop fail\nLikely cause: Redis on h2 is frozen\n")
+                .containsOnlyOnce("its process is suspended")
                 .containsOnlyOnce("100% of requests")
                 .containsOnlyOnce("storefront");
     }
 
     @Test
-    void aFailureThatIsAnnouncedLaterDoesNotGetTheStepForTheEarlierCause() throws Exception {
-        AlertNotification.Builder alert = incident().addLateFailures("99% of requests to blog fail");
-        assertThat(text(alert.setSequence(1))).contains("First step: Roll back checkout");
+    void anyOtherAlertIsTitledByItsFirstClause() throws Exception {
+        AlertNotification.Builder alert = incident()
+                .clearCause()
+                .setRule("node_unreachable")
+                .setSubject("h2")
+                .setSummary("h2 is unreachable: h1 and h3 cannot reach it")
+                .addEvidence("h1 gets no answer");
+        assertThat(text(alert))
+                .startsWith("[FIRING] h2 is unreachable\n• h1 and h3 cannot reach it\n• h1 gets no answer\nSince 1970");
+        assertThat(text(alert.setSummary("The queue is long"))).startsWith("[FIRING] The queue is long (h2)\n");
+        assertThat(text(alert.setSummary("h2 logs \"fatal error: no space\"")))
+                .startsWith("[FIRING] h2 logs \"fatal error: no space\"\n");
+    }
+
+    @Test
+    void everyFailureThatIsAnnouncedIsNamedOnce() throws Exception {
+        AlertNotification.Builder alert =
+                measured().addLateFailures("99% of requests to blog fail").addLateFailures("wiki is failing");
+        assertThat(text(alert.setSequence(1)))
+                .startsWith("[FIRING] 98% of requests to shop fail\n")
+                .contains("Also: 99% of requests to blog fail\nAlso: wiki is failing\n");
         assertThat(text(alert.setSequence(2)))
-                .contains("Also: 99% of requests to blog fail", "check whether this failure has the same cause")
-                .doesNotContain("Roll back");
+                .startsWith("[FIRING] Also: 99% of requests to blog fail\n")
+                .containsOnlyOnce("blog")
+                .containsOnlyOnce("wiki");
     }
 
     @Test
@@ -86,32 +151,28 @@ class IncidentMessageTest {
     }
 
     @Test
-    void aResolutionSaysHowLongItLasted() throws Exception {
-        assertThat(text(incident()
+    void aResolutionSaysOnlyWhatEndedAndAfterHowLong() throws Exception {
+        assertThat(text(measured()
                         .setStatus("resolved")
                         .setEndsAt("1970-01-01T13:39:00Z")
                         .setResolveReason("it no longer affects any service")))
-                .contains("ended 1970-01-01 13:39:00 UTC after 24m: it no longer affects any service")
-                .doesNotContain("First step");
+                .isEqualTo("""
+                        [RESOLVED] 98% of requests to shop fail
+                        Ended after 24m, at 1970-01-01 13:39:00 UTC: it no longer affects any service
+                        Open in Gossamer (cluster shop): https://mesh/#/incident/a1""");
     }
 
     @Test
-    void theFirstStepFollowsTheCause() throws Exception {
+    void theFirstStepFollowsTheCauseAndUndoesNothingOnAGuess() throws Exception {
         AlertNotification.Builder alert = incident();
         alert.getCauseBuilder().setKind("service").setService("catalog").putAttributes("flag live-prices", "on");
-        assertThat(text(alert)).contains("First step: Switch the flag live-prices back in catalog.\n");
-        alert.getCauseBuilder().setKind("unknown");
-        assertThat(text(alert)).contains("First step: Open the incident");
-        assertThat(text(alert.clearCause().setRule("node_unreachable").setSubject("h2")))
-                .contains("First step: Check the power and the network of h2");
-        assertThat(text(alert.setRule("my_rule"))).doesNotContain("First step");
-    }
-
-    @Test
-    void anIncidentOfAnOlderLeaderKeepsItsOwnText() throws Exception {
-        AlertNotification.Builder old = incident().setSummary("checkout fails").addEvidence("seen in traces");
-        old.getCauseBuilder().clearHeadline().clearDescription();
-        assertThat(model(old).title()).isEqualTo("[FIRING] root_cause: checkout version 1.1.0");
-        assertThat(text(old)).contains("checkout fails\nSince 1970-01-01 13:14:35 UTC", "- seen in traces");
+        assertThat(render("{{firstStep}}", alert)).isEqualTo("Switch the flag live-prices back in catalog.");
+        alert.getCauseBuilder().setMechanism("error").setSubject("PostgreSQL on h2");
+        assertThat(render("{{firstStep}}", alert)).isEqualTo("Read the log of PostgreSQL on h2.");
+        assertThat(render(
+                        "{{firstStep}}",
+                        alert.clearCause().setRule("node_unreachable").setSubject("h2")))
+                .startsWith("Check the power and the network of h2");
+        assertThat(render("{{firstStep}}", alert.setRule("my_rule"))).isEmpty();
     }
 }

@@ -1,8 +1,5 @@
-package io.gossamer.diagnosis.explain.rules;
+package io.gossamer.topology;
 
-import io.gossamer.topology.Entity;
-import io.gossamer.topology.Observation;
-import io.gossamer.topology.Topology;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -61,7 +58,7 @@ public record SiteView(Topology topology, Entity symptom) {
         return reach;
     }
 
-    Stream<Observation> about(Entity entity) {
+    public Stream<Observation> about(Entity entity) {
         Stream<Observation> all = withoutOtherCalls(entity, topology.about(entity).stream());
         List<Entity> others = otherSites(entity);
         return others.isEmpty()
@@ -72,7 +69,7 @@ public record SiteView(Topology topology, Entity symptom) {
                                 .noneMatch(callee -> servesOnly(others, callee)));
     }
 
-    List<Entity> calledBy(Entity entity) {
+    public List<Entity> calledBy(Entity entity) {
         List<Entity> others = otherSites(entity);
         boolean measures = onlyMeasures(entity);
         return topology.calledBy(entity).stream()
@@ -82,7 +79,7 @@ public record SiteView(Topology topology, Entity symptom) {
     }
 
     /** Whether the symptom is about the calls of this caller, and not about the caller itself. */
-    boolean onlyMeasures(Entity caller) {
+    public boolean onlyMeasures(Entity caller) {
         return symptom.isService()
                 && !topology.calledAs(symptom).isEmpty()
                 && topology.starts(symptom).contains(caller)
@@ -91,7 +88,7 @@ public record SiteView(Topology topology, Entity symptom) {
     }
 
     /** A message may call the symptom's server by a name that is not known, so it is left out only if it names another program. */
-    Stream<Observation> withoutOtherCalls(Entity caller, Stream<Observation> observations) {
+    public Stream<Observation> withoutOtherCalls(Entity caller, Stream<Observation> observations) {
         if (!onlyMeasures(caller)) {
             return observations;
         }
@@ -108,7 +105,7 @@ public record SiteView(Topology topology, Entity symptom) {
     }
 
     /** Empty unless the symptom is that of one of this server's sites. */
-    List<Entity> otherSites(Entity server) {
+    public List<Entity> otherSites(Entity server) {
         return symptom.isService()
                         && !topology.isTraced(symptom)
                         && topology.resolve(symptom).contains(server)

@@ -1,20 +1,17 @@
-package io.gossamer.diagnosis.explain;
+package io.gossamer.topology;
 
 import io.gossamer.text.HostNames;
-import io.gossamer.topology.Entity;
-import io.gossamer.topology.Observation;
-import io.gossamer.topology.Topology;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Names a server that no daemon watches, from a lookup, a target, a log line or a span, and its product from its port. */
-final class OutsideNames {
+public final class OutsideNames {
     private OutsideNames() {}
 
     /** Such as "PostgreSQL at db.example.org:5432". Anything inside the mesh keeps its label. */
-    static String label(Entity entity, Topology topology) {
+    public static String label(Entity entity, Topology topology) {
         if (!entity.is(Entity.Kind.ENDPOINT)
                 || entity.port() == 0
                 || topology.hostOf(entity).isPresent()) {

@@ -1,10 +1,6 @@
-package io.gossamer.diagnosis.explain.rules;
+package io.gossamer.topology;
 
 import io.gossamer.text.VisitorText;
-import io.gossamer.topology.Entity;
-import io.gossamer.topology.Product;
-import io.gossamer.topology.Topology;
-import io.gossamer.topology.WorkloadName;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -12,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the server that a message about a failed call means, by the names and ports of those that run. It needs no entry in the catalogue. */
-final class Mentions {
+public final class Mentions {
     /** A shorter name may be any word. */
     private static final int NAME_LENGTH_MIN = 4;
 
@@ -21,7 +17,7 @@ final class Mentions {
     private Mentions() {}
 
     /** Empty unless the message fits exactly one program. */
-    static Optional<Entity> in(String message, Entity author, Topology topology) {
+    public static Optional<Entity> in(String message, Entity author, Topology topology) {
         String own = VisitorText.removeFrom(message).toLowerCase(Locale.ROOT);
         List<Entity> meant = topology.servers().stream()
                 .filter(server -> !server.name().equals(author.name()) && !Product.isRuntime(server.name()))

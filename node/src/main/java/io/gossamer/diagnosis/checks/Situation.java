@@ -1,0 +1,40 @@
+package io.gossamer.diagnosis.checks;
+
+import io.gossamer.diagnosis.snapshot.LiveCalls;
+import io.gossamer.diagnosis.snapshot.Neighbours;
+import io.gossamer.proto.MeshSnapshot;
+import io.gossamer.proto.MeshSnapshot.Call;
+import io.gossamer.topology.Inquiry;
+import io.gossamer.topology.PairCalls;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What differs from the usual around the victim of an outage that is going on, and what does not.
+ *
+ * @param startMillis from when its calls are counted
+ * @param healthy the calls that are measured to be as usual
+ */
+public record Situation(
+        Neighbours neighbours, Inquiry inquiry, long startMillis, List<Finding> findings, List<Call> healthy) {
+
+    public static Situation of(Neighbours neighbours, List<PairCalls> measured, Inquiry inquiry) {
+        long startMillis = measured.stream()
+                .mapToLong(pair -> inquiry.nowMillis() - Math.round(1e3 * pair.seconds()))
+                .min()
+                .orElse(inquiry.onsetMillis());
+        Checks calls = Checks.of(MeshSnapshot.newBuilder()
+                .setStartMillis(startMillis)
+                .setEndMillis(inquiry.nowMillis())
+                .addAllCalls(LiveCalls.of(measured, neighbours))
+                .build());
+        return new Situation(
+                neighbours,
+                inquiry,
+                startMillis,
+                Stream.concat(calls.findings().stream(), SightingChecks.of(neighbours, inquiry))
+                        .distinct()
+                        .toList(),
+                calls.healthy());
+    }
+}
