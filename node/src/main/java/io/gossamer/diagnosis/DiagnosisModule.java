@@ -1,5 +1,8 @@
 package io.gossamer.diagnosis;
 
+import io.gossamer.diagnosis.opinion.Question;
+import io.gossamer.diagnosis.opinion.OpinionConfig;
+import io.gossamer.diagnosis.opinion.Opinions;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.alerting.analysis.AnalysisModule;
 import io.gossamer.alerting.rule.CausePlan;
@@ -60,6 +63,7 @@ public final class DiagnosisModule implements NodeModule {
     private final WorkerPool queries;
 
     private final WorkerPool background;
+    private final WorkerPool opinions;
     private final WorkerPool readers;
     private final WorkerPool urgentReaders;
 
@@ -84,6 +88,7 @@ public final class DiagnosisModule implements NodeModule {
         this.telemetry = telemetry;
         queries = new WorkerPool(Niceness.threads("gossamer-diagnosis-query"), 1, context.apiTally());
         background = new WorkerPool(Niceness.threads("gossamer-diagnosis"), 1, context.apiTally());
+        opinions = new WorkerPool(Niceness.threads("gossamer-opinion"), 1, context.apiTally());
         readers = new WorkerPool(Niceness.threads("gossamer-diagnosis-sample"), 1, context.apiTally());
         urgentReaders = new WorkerPool(Niceness.threads("gossamer-diagnosis-urgent"), 1, context.apiTally());
         Supplier<ServiceAlertConfig> config = () -> context.config().section(ServiceAlertConfig.SECTION);
@@ -121,6 +126,18 @@ public final class DiagnosisModule implements NodeModule {
                 config.get(),
                 context.config().section(DiagnosisConfig.SECTION).causeWait(),
                 replication::stateNanosNow);
+        incidents.adviseWith(new Opinions(this::opinionConfig, System.getenv(), context.clock(), opinions)::of);
+    }
+
+    private OpinionConfig opinionConfig() {
+        return context.config().section(OpinionConfig.SECTION);
+    }
+
+    private Incident withOpinionRequest(Incident incident) {
+        Question question = new Question(incident.getCause());
+        return incident.toBuilder()
+                .setOpinionRequest(question.exists() ? question.request(opinionConfig().model()) : "")
+                .build();
     }
 
     @Override
@@ -137,7 +154,7 @@ public final class DiagnosisModule implements NodeModule {
                         .addAllIncidents(incidents(request.getIncludeResolved()))
                         .build());
         rpcs.async(
-                DiagnosisGrpc.getGetIncidentMethod(), Permission.READ, (request, caller) -> incident(request.getId()));
+                DiagnosisGrpc.getGetIncidentMethod(), Permission.READ, (request, caller) -> incident(request.getId()).thenApply(found -> request.getOpinionRequest() ? withOpinionRequest(found) : found));
         rpcs.async(
                 CauseSampleGrpc.getReadCauseSampleMethod(),
                 Permission.PEER,
@@ -210,6 +227,7 @@ public final class DiagnosisModule implements NodeModule {
     public void close() {
         queries.close();
         background.close();
+        opinions.close(Duration.ZERO);
         readers.close();
         urgentReaders.close();
     }

@@ -3,6 +3,9 @@ package io.gossamer.diagnosis;
 import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.notify.template.MessageTemplate;
+import io.gossamer.notify.template.MessageModel;
+import io.gossamer.notify.Message;
 import com.google.protobuf.util.JsonFormat;
 import com.sun.net.httpserver.HttpServer;
 import io.gossamer.daemon.EmbeddedNode;
@@ -92,6 +95,47 @@ class OnePageIT {
                     .contains("Lock wait timeout");
             assertThat(get("get-incident?id=none").statusCode()).isEqualTo(404);
         } finally {
+            webhook.stop(0);
+        }
+    }
+
+    /** The model replies only after the page has gone, and names a victim. */
+    @Test
+    void aSecondOpinionDelaysNothingAndIsOneUpdateIfItDisagrees(@TempDir Path directory) throws Exception {
+        HttpServer webhook = webhook();
+        List<String> asked = new CopyOnWriteArrayList<>();
+        HttpServer model = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        model.createContext("/v1/chat/completions", exchange -> {
+            asked.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            await().until(() -> !sent.isEmpty());
+            exchange.sendResponseHeaders(200, 0);
+            exchange.getResponseBody().write("""
+                    {"choices": [{"message": {"content":
+                      "{\\"component\\": \\"checkout\\", \\"lines\\": [1], \\"sentence\\": \\"Its calls fail.\\"}"}}]}
+                    """.getBytes(StandardCharsets.UTF_8));
+            exchange.close();
+        });
+        model.start();
+        Map<String, String> settings = new HashMap<>(settings(webhook));
+        settings.put("alerting.opinion.url", "http://127.0.0.1:" + model.getAddress().getPort() + "/v1");
+        settings.put("alerting.opinion.model", "small");
+        try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", settings)) {
+            nodes = List.of(node, node);
+            send();
+            shop.databaseMillis = 300;
+            shop.databaseError = "Lock wait timeout exceeded";
+            sendUntil(() -> sent.size() > 1);
+
+            assertThat(sent).extracting(AlertNotification::getAlertId).containsOnly(sent.get(0).getAlertId());
+            assertThat(sent).extracting(page -> page.getCause().getPage().hasOpinion()).containsExactly(false, true);
+            assertThat(new MessageTemplate(MessageTemplate.DEFAULT_MESSAGE, text -> text)
+                            .render(new MessageModel(Message.of(sent.get(1)), ""), 4_000))
+                    .contains("Likely cause: mysql db1", "\nThe model small suspects checkout, and says: \"Its calls fail.\"\n");
+            assertThat(asked).singleElement().asString().contains("1. In ");
+            assertThat(get("get-incident?opinion_request=true&id=" + sent.get(0).getAlertId()).body())
+                    .contains("You are given measurements", "small");
+        } finally {
+            model.stop(0);
             webhook.stop(0);
         }
     }

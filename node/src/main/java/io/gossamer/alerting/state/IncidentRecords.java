@@ -130,6 +130,11 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
         if (diagnosis != null && diagnosis.getSerializedSize() > DIAGNOSIS_BYTES_MAX) {
             diagnosis = diagnosis.toBuilder().clearReasoning().build();
         }
+        if (diagnosis != null && diagnosis.getSerializedSize() > DIAGNOSIS_BYTES_MAX) {
+            diagnosis = diagnosis.toBuilder()
+                    .setPage(diagnosis.getPage().toBuilder().clearLines().clearComponents())
+                    .build();
+        }
         if (diagnosis != null && diagnosis.getSerializedSize() <= DIAGNOSIS_BYTES_MAX) {
             record(alert, diagnosis, !before.hasCause() || isRediagnosed(alert, before));
         }
@@ -137,11 +142,14 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
 
     private void record(AlertRecord.Builder alert, CauseSuspect diagnosis, boolean changed) {
         // Only an incident's text gives the cause. The alert about a culprit has said it from the start.
-        if (changed && !diagnosis.getHeadline().isEmpty() && wasSent(alert)) {
+        boolean advised = diagnosis.getPage().hasOpinion() && !alert.getCause().getPage().hasOpinion();
+        boolean news = (changed && !diagnosis.getHeadline().isEmpty())
+                || (advised && diagnosis.getPage().getOpinion().getDisagrees());
+        if (news && wasSent(alert)) {
             // The outbox sends an alert again when it has grown.
             alert.setGrownAt(now);
         }
-        if (changed || alert.getDescribedAt().equals(now)) {
+        if (changed || advised || alert.getDescribedAt().equals(now)) {
             alert.setCause(diagnosis);
         } else if (hasStaleLoss(alert, diagnosis)) {
             alert.setCause(diagnosis).setDescribedAt(now);

@@ -24,6 +24,7 @@ import picocli.CommandLine.Command;
             ReviewCommand.class,
             RetireCommand.class,
             WhyCommand.class,
+            OpinionCommand.class,
             ExportIncidentCommand.class
         })
 public final class AlertsVerb extends AlertsList {

@@ -33,6 +33,7 @@ public final class CauseDetector implements Detector {
     private final Duration waitMax;
     private final LongSupplier stateNanos;
     private final AtomicReference<Optional<IncidentPlan>> plan;
+    private Advisor advisor = (incident, cause) -> Optional.empty();
     private Map<String, Set<String>> pairsByKey = Map.of();
 
     public CauseDetector(
@@ -57,6 +58,12 @@ public final class CauseDetector implements Detector {
         monitor = earlier.monitor;
         stateNanos = earlier.stateNanos;
         plan = earlier.plan;
+        advisor = earlier.advisor;
+    }
+
+    /** Call it before the first evaluation. */
+    public void adviseWith(Advisor chosen) {
+        advisor = chosen;
     }
 
     @Override
@@ -83,6 +90,7 @@ public final class CauseDetector implements Detector {
         }
         IncidentPlan current = new IncidentPlan(
                 new Mesh(picture, stateNanos.getAsLong(), monitor, pairsByKey), analyst.findings(), config, waitMax);
+        current.addOpinions(advisor);
         analyst.watch(current.request());
         plan.set(Optional.of(current));
         return List.copyOf(current.detections.values());

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /** Gives an incident the parts of its default message: the line that infers, and the measured ones. */
 final class IncidentPage {
     private static final int CAUSE_LENGTH_MAX = 180;
+    private static final int SPAN_LINES_MAX = 3;
 
     private IncidentPage() {}
 
@@ -34,8 +35,12 @@ final class IncidentPage {
                                     blamed.stream().map(cause -> cause.locus().entity()), neighbours),
                             components(blamed.stream().flatMap(cause -> cause.locus().path().stream()), neighbours));
                 })
+                .map(fresh -> withSpanEvidence(fresh, suspect))
                 .filter(fresh -> fresh.getLinesCount() > 0 || stored.getLinesCount() == 0)
                 .orElseGet(stored::toBuilder);
+        if (stored.hasOpinion()) {
+            page.setOpinion(stored.getOpinion());
+        }
         boolean unclear = suspect.getKind().equals(Cause.UNKNOWN);
         return page.setCause(
                         unclear
@@ -47,6 +52,28 @@ final class IncidentPage {
                                                 .orElse("")
                                 : "Likely cause: " + cause(suspect))
                 .build();
+    }
+
+    /** The analysis of spans words its own measurements. They come first, because they follow single requests. */
+    private static CauseSuspect.Page.Builder withSpanEvidence(CauseSuspect.Page.Builder page, CauseSuspect suspect) {
+        if (!suspect.getMechanism().isEmpty() || suspect.getExampleTracesCount() == 0) {
+            return page;
+        }
+        List<String> lines = Stream.concat(
+                        suspect.getEvidenceList().stream()
+                                .limit(page.getLinesCount() == 0 ? Long.MAX_VALUE : SPAN_LINES_MAX)
+                                .map(each -> !each.getBrief().isEmpty() && cause(suspect).contains(each.getQuotation())
+                                        ? each.getBrief()
+                                        : each.getText()),
+                        page.getLinesList().stream())
+                .toList();
+        List<String> components = Stream.of(
+                        Stream.of(suspect.getSubject()), suspect.getAffectedServicesList().stream(), page.getComponentsList().stream())
+                .flatMap(names -> names)
+                .distinct()
+                .sorted()
+                .toList();
+        return page.clearLines().addAllLines(lines).clearComponents().addAllComponents(components);
     }
 
     /** Spans, hosts and platforms have their own words. Whoever holds a lock or the connections is the cause behind a server's trouble. */

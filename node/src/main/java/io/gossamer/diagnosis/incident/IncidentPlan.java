@@ -106,6 +106,17 @@ final class IncidentPlan {
                         .anyMatch(message -> !message.getReceiver().equals(Paging.LOG));
     }
 
+    /** An incident keeps its first opinion, so a new leader does not ask again. */
+    void addOpinions(Advisor advisor) {
+        diagnoses.replaceAll((trouble, suspect) -> Optional.ofNullable(episodes.get(trouble))
+                .filter(episode -> episode.hasIncident() && !suspect.getPage().hasOpinion())
+                .flatMap(episode -> advisor.opinion(episode.getIncident().getKey(), suspect))
+                .map(opinion -> suspect.toBuilder()
+                        .setPage(suspect.getPage().toBuilder().setOpinion(opinion))
+                        .build())
+                .orElse(suspect));
+    }
+
     /** What to analyse next. An episode that has ended, or only echoes an incident, would make a new fault look like the old one. */
     Analyst.Request request() {
         List<AlertRecord> current = alerts.stream()

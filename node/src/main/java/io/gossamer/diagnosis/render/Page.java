@@ -27,7 +27,7 @@ public final class Page {
     /** An incident keeps this many in its replicated record. */
     private static final int LINES_MAX = 16;
 
-    private static final int BYTES_MAX = 3_500;
+    private static final int BYTES_MAX = 2_800;
     private static final int LINE_LENGTH_MAX = 320;
     private static final int USUAL_NAMED = 4;
 
@@ -49,6 +49,7 @@ public final class Page {
 
     private final Located located;
     private final Situation situation;
+    private final List<Finding> taken = new ArrayList<>();
     private final Set<Component> suspects = new HashSet<>();
     private final Set<Component> trail = new HashSet<>();
 
@@ -68,17 +69,21 @@ public final class Page {
      */
     public static CauseSuspect.Page.Builder of(Located located, List<Component> culprits, List<Component> path) {
         Page page = new Page(located, culprits, path);
+        List<String> lines = page.lines();
         return CauseSuspect.Page.newBuilder()
                 .setStart(Timestamps.fromMillis(page.situation.startMillis()))
                 .setEnd(Timestamps.fromMillis(page.situation.inquiry().nowMillis()))
-                .addAllLines(page.lines())
+                .addAllLines(lines)
+ .addAllComponents(page.taken.stream()
+ .flatMap(finding -> Stream.concat(Stream.of(finding.subject()), finding.callee().stream()))
+ .map(component -> Escape.line(Figures.name(component)))
+ .distinct().limit(LINES_MAX).toList())
                 .setAsUsual(Escape.line(page.asUsual()));
     }
 
     private List<String> lines() {
         List<Finding> open = new ArrayList<>(situation.findings());
         open.removeIf(finding -> worth(finding) <= 0);
-        List<Finding> taken = new ArrayList<>();
         List<String> lines = new ArrayList<>();
         int bytes = 0;
         while (!open.isEmpty() && lines.size() < LINES_MAX && bytes < BYTES_MAX) {

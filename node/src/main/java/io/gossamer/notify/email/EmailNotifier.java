@@ -90,6 +90,7 @@ public final class EmailNotifier extends AddressedNotifier {
             {{#resolved}}<p>{{#lapsed}}NOT RECOVERED. Closed{{/lapsed}}{{^lapsed}}Ended{{/lapsed}} after {{lasted}}, at {{until}}: {{resolveReason}}</p>{{/resolved}}
             {{#firing}}
             {{#likelyCause}}<p><b>{{likelyCause}}</b></p>{{/likelyCause}}
+            {{#opinion}}<p>{{opinion}}</p>{{/opinion}}
             {{#seen}}<p>Seen {{seen}}</p>{{/seen}}
             <ul style="padding-left:20px">{{#lines}}<li>{{.}}</li>{{/lines}}</ul>
             {{#asUsual}}<p>As usual: {{asUsual}}</p>{{/asUsual}}

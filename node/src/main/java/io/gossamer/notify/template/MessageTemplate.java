@@ -38,6 +38,9 @@ public final class MessageTemplate {
             {{#firing}}
             {{#likelyCause}}
             {{likelyCause}}
+            {{#opinion}}
+            {{opinion}}
+            {{/opinion}}
 
             {{/likelyCause}}
             {{#seen}}

@@ -20,12 +20,9 @@ import org.jspecify.annotations.NullMarked;
 /** The variables of the default message: what is wrong, one line that infers, and at most five that were measured. Each fact stands once. */
 @NullMarked
 final class PageModel {
-    static final List<String> NAMES = List.of("statement", "likelyCause", "seen", "lines", "also", "asUsual");
+    static final List<String> NAMES = List.of("statement", "likelyCause", "opinion", "seen", "lines", "also", "asUsual");
 
     private static final int LINES_MAX = 5;
-
-    /** Of a cause that spans show, these lines are the spans' own. */
-    private static final int SPAN_LINES_MAX = 3;
 
     private static final int STATEMENT_LENGTH_MAX = 120;
     private static final int AFFECTED_MAX = 8;
@@ -88,7 +85,7 @@ final class PageModel {
         return Map.of(
                 "statement", statement(),
                 "likelyCause", likelyCause(),
-                "seen", seen(),
+                "opinion", opinion(), "seen", seen(),
                 "lines", lines,
                 "also", also(),
                 "asUsual", cause.getPage().getAsUsual());
@@ -111,16 +108,19 @@ final class PageModel {
                     .limit(measured.isEmpty() ? Long.MAX_VALUE : 1L + alert.getAnnotationsCount())
                     .filter(line -> rest.isEmpty() || !line.contains(rest))
                     .forEach(lines::add);
-        } else if (cause.getMechanism().isEmpty() && (measured.isEmpty() || cause.getExampleTracesCount() > 0)) {
-            cause.getEvidenceList().stream()
-                    .limit(measured.isEmpty() ? LINES_MAX : SPAN_LINES_MAX)
-                    .map(evidence -> IncidentModel.withoutRepeatedError(evidence, likelyCause()))
-                    .forEach(lines::add);
         } else if (measured.isEmpty()) {
-            cause.getEvidenceList().forEach(evidence -> lines.add(evidence.getText()));
+            cause.getEvidenceList().forEach(evidence -> lines.add(IncidentModel.withoutRepeatedError(evidence, likelyCause())));
         }
         measured.stream().filter(line -> !line.startsWith(clause)).forEach(lines::add);
         return lines;
+    }
+
+    private String opinion() {
+        CauseSuspect.Opinion opinion = cause.getPage().getOpinion();
+        return opinion.getComponent().isEmpty()
+                ? ""
+                : "The model " + opinion.getModel() + " suspects " + opinion.getComponent()
+                        + (opinion.getSentence().isEmpty() ? "" : ", and says: \"" + opinion.getSentence() + '"');
     }
 
     private String seen() {
