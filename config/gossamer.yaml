@@ -159,6 +159,21 @@ alerting:
   # receiver_failing_after: 2m          # a duration from 0s to 24h
   # Address of the web UI, for links in messages and for single sign-on. Unset: that of the sending node.
   # external_url:                       # a URL
+  opinion:
+    # An OpenAI-compatible endpoint that is asked for a second opinion on each incident, such as http://localhost:11434/v1.
+    # url:                              # a URL
+    # Read alerting.opinion.url from this file instead.
+    # url_file:                         # a path
+    # The model to ask there.
+    # model:                            # a model's name, of up to 100 characters
+    # The endpoint's API key.
+    # bearer_token:                     # text on one line
+    # Read alerting.opinion.bearer_token from this file instead.
+    # bearer_token_file:                # a path
+    # Further incidents get no opinion.
+    # requests_per_hour: 20             # a whole number from 1 to 1000
+    # How long the model may take. No page waits for it.
+    # timeout: 2m                       # a duration from 1s to 10m
 
 api:
   # With authentication off, accept changes (leave, forget, ack …) from anyone who can reach the port.
