@@ -1,6 +1,9 @@
-# shellcheck shell=bash disable=SC2154 # shared with sites.sh
+# shellcheck shell=bash disable=SC2034,SC2154 # shared with sites.sh
 # Each site is a namespace, in a cluster of two nodes that gets the chart afterwards, with calls turned on.
 
+hosts=(node-1 node-2) mesh_hosts=(gossamer-voter-{0..2})
+
+cli() { on node-1 kubectl -n gossamer exec "$1" -- gossamer "${@:2}"; }
 cluster() { GOSSAMER_JAVA_OPTS=$java_options "$platforms/kubernetes-cluster" "$1" "$work" "${@:2}"; }
 kubectl() { on node-1 kubectl -n "$site" "$@"; }
 apply() { kubectl apply -f "/srv/$site.yaml"; }
@@ -11,6 +14,8 @@ boot() {
     cache=$("$platforms/prepare")
     ln -s "$cache/template" "$cache/tools" "$work"
     cluster up 2
+    plug node-1
+    for node in "${hosts[@]}"; do route_to_webhook "$node"; done
     load_images
     "$rehearsal" || cluster gossamer gossamer:local "$distribution"
     cp -r "$stock/../../packaging/helm/gossamer" "$platforms/workloads.sh" "$work/share"

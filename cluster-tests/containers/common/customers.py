@@ -15,10 +15,10 @@ class Failure(Exception):
     """Has a status and a reason."""
 
 
-def call(port, method, path, body=None, headers=None):
-    connection = http.client.HTTPConnection(HOST, port, timeout=5)
+def exchange(connection, method, path, body=None, headers=None):
+    """Returns the response and its content, and closes the connection."""
     try:
-        connection.request(method, path, body and json.dumps(body), {"Content-Type": "application/json", **(headers or {})})
+        connection.request(method, path, body, headers or {})
         response = connection.getresponse()
         content = response.read()
     except (OSError, http.client.HTTPException) as error:
@@ -27,7 +27,12 @@ def call(port, method, path, body=None, headers=None):
         connection.close()
     if response.status >= 400:
         raise Failure(FRONT_END_FAILED, f"{method} {path}: {response.status}")
-    return json.loads(content) if "json" in response.getheader("Content-Type", "") else content
+    return response, json.loads(content) if "json" in response.getheader("Content-Type", "") else content
+
+
+def call(port, method, path, body=None, headers=None):
+    connection = http.client.HTTPConnection(HOST, port, timeout=5)
+    return exchange(connection, method, path, body and json.dumps(body), {"Content-Type": "application/json", **(headers or {})})[1]
 
 
 def wait_until(finished):

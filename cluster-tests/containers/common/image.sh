@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What the image scripts of delta and epsilon share. They fill the directory $root from this machine's Debian packages.
+# What the image scripts of delta, epsilon and eta share. They fill the directory $root from this machine's Debian packages.
 
 export CI_TOOLS=${CI_TOOLS:-$HOME/.cache/gossamer-ci}
 here=$(dirname "$(realpath "$0")")
@@ -17,10 +17,12 @@ begin_image() {
     printf '%s\n' root:x:0: app:x:999: >etc/group
 }
 
+add_shared_libraries() { { ldd "$@" 2>/dev/null || true; } | grep -oP '\s\K/\S+' | sort -u | xargs -r cp -Ln --parents -t .; }
+
 # add_programs FILE...: copies programs with their shared libraries.
 add_programs() {
     cp -L --parents -t . "$@"
-    { ldd "$@" 2>/dev/null || true; } | grep -oP '\s\K/\S+' | sort -u | xargs -r cp -Ln --parents -t .
+    add_shared_libraries "$@"
 }
 
 # add_libraries PACKAGE...: copies Python and Ruby packages, with the others of those languages that they depend on.

@@ -61,7 +61,7 @@ address() {
 on() { nsenter -t "$(<"$state/hosts/$1")" -n -u -m -p --wdns="$state" -- "${@:2}"; }
 
 # write HOST FILE: from standard input.
-write() { on "$1" install -D -m 644 /dev/null "$2" && on "$1" tee "$2" >/dev/null; }
+write() { on "$1" install -D -m 644 /dev/null "$2" </dev/null && on "$1" tee "$2" >/dev/null; }
 
 descendants() {
     ps -e -o pid=,ppid= | awk -v root="$1" '

@@ -88,9 +88,10 @@ create_authority() {
     "$java_home/bin/keytool" -importcert -noprompt -file "$state/ca.pem" -storetype JKS -keystore "$state/ca.jks" -storepass unused
 }
 
-# certificate HOST NAME DAYS: installs /etc/ssl/site.pem and its key.
+# certificate HOST NAME[,NAME...] DAYS: installs /etc/ssl/site.pem and its key.
 certificate() {
-    on "$1" openssl req "${new_key[@]}" -subj "/CN=${2#*:}" -addext "subjectAltName=$2" -keyout /etc/ssl/site.key |
+    local first=${2%%,*}
+    on "$1" openssl req "${new_key[@]}" -subj "/CN=${first#*:}" -addext "subjectAltName=$2" -keyout /etc/ssl/site.key |
         openssl x509 -req -CA "$state/ca.pem" -CAkey "$state/ca.key" -days "$3" -copy_extensions copy |
         write "$1" /etc/ssl/site.pem
 }

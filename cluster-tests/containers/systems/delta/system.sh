@@ -22,18 +22,12 @@ page() { journey usage; }
 serves() { ends usage 200 && ends reading 200; }
 start_users() { stream "$site" 1.5 "request 3 GET $(journey reading)" "request 2 GET $(journey usage)"; }
 
-container() { echo "$site-$1-1"; }
-inside() { docker exec "$(container "$1")" "${@:2}" </dev/null; }
 influx() { inside influxdb influx -username admin -password admin -database energy -execute "$1"; }
 reload_broker() { inside mosquitto kill -HUP 1; }
 
 # release WORKLOAD VERSION OLD NEW
 release() {
-    local build=/srv/$site-build
-    mkdir -p "$work/node-1/root$build"
-    patched "$1.py" "$3" "$4" >"$work/node-1/root$build/$1.py"
-    printf 'FROM meters:1.0.0\nCOPY %s.py /app/\n' "$1" >"$work/node-1/root$build/Dockerfile"
-    docker build -q -t "meters:$2" "$build"
+    build_release meters "$2" "$1.py" "$3" "$4"
     change "  $1:"$'\n    <<: *base' "  $1:"$'\n    <<: *base\n'"    image: meters:$2"
     mark
     apply
