@@ -61,7 +61,8 @@ public record OutageScenario(
             "parcels",
             "office",
             "coldchain",
-            "invoices");
+            "invoices",
+            "zeta");
 
     private static final List<String> KEYS = List.of(
             "application",
