@@ -62,7 +62,8 @@ public record OutageScenario(
             "office",
             "coldchain",
             "invoices",
-            "zeta");
+            "zeta",
+            "compose-eta");
 
     private static final List<String> KEYS = List.of(
             "application",
