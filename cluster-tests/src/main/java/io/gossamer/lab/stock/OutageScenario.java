@@ -61,7 +61,9 @@ public record OutageScenario(
             "parcels",
             "office",
             "coldchain",
-            "invoices");
+            "invoices",
+            "zeta",
+            "compose-eta");
 
     private static final List<String> KEYS = List.of(
             "application",
