@@ -27,7 +27,8 @@ class PatternsIT {
     private static final String SENTENCES = """
             const [links, done] = arguments;
             const find = (name) => import("./js/" + name);
-            Promise.all([find("matrix-model.js"), find("patterns.js")]).then(([model, patterns]) => {
+            // The build merges patterns.js into the view that uses it.
+            Promise.all([find("matrix-model.js"), find("network.js")]).then(([model, patterns]) => {
               const names = ["n1", "n2", "n3", "n4", "n5", "n6"];
               const pairs = names.flatMap((_, from) => names.flatMap((_, to) => (from === to ? [] : [[from, to]])));
               const told = new Map(links.map(([from, to, state, values]) => [from + ">" + to, { state, ...values }]));

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 final class PagePack {
     /** In {@code index.html}: becomes the directory under which everything of this version may be kept for good. */
     static final String VERSION_TOKEN = "@version@";
+
+    private static final Pattern PRELOAD =
+            Pattern.compile(" *<link rel=\"modulepreload\" href=\"" + VERSION_TOKEN + "/([^\"]+)\">\\R");
 
     private static final Map<String, String> TYPES = Map.of(
             "html", "text/html; charset=utf-8",
@@ -32,21 +36,35 @@ final class PagePack {
 
     private PagePack() {}
 
-    /** A file as browsers get it. Our own scripts and style sheets lose their comments. */
-    static byte[] shipped(Path file) throws IOException {
-        String name = file.toString().replace('\\', '/');
-        if (name.endsWith("/vendor/preact-hooks.mjs")) {
-            // Its bare import would need an import map, which the security policy forbids.
-            return Files.readString(file)
-                    .replace("from\"preact\"", "from\"./preact.mjs\"")
-                    .getBytes(StandardCharsets.UTF_8);
+    /** The files as browsers get them, by path. Our own scripts are minified, and style sheets lose their comments. */
+    static Map<String, byte[]> shipped(Path directory) throws IOException {
+        Map<String, byte[]> files = new TreeMap<>();
+        Map<String, String> scripts = new TreeMap<>();
+        try (Stream<Path> paths = Files.walk(directory)) {
+            for (Path file : paths.filter(Files::isRegularFile).toList()) {
+                String name = directory.relativize(file).toString().replace('\\', '/');
+                if (name.equals("vendor/preact-hooks.mjs")) {
+                    // Its bare import would need an import map, which the security policy forbids.
+                    files.put(name, bytes(Files.readString(file).replace("from\"preact\"", "from\"./preact.mjs\"")));
+                } else if (name.endsWith(".js") && !name.startsWith("vendor/")) {
+                    scripts.put(name, Files.readString(file));
+                } else if (name.endsWith(".css") && !name.startsWith("vendor/")) {
+                    files.put(name, bytes(Files.readString(file).replaceAll("(?s)/\\*.*?\\*/", "")));
+                } else {
+                    files.put(name, Files.readAllBytes(file));
+                }
+            }
         }
-        if (name.contains("/vendor/") || !(name.endsWith(".js") || name.endsWith(".css"))) {
-            return Files.readAllBytes(file);
-        }
-        String text = Files.readString(file);
-        return (name.endsWith(".js") ? ScriptMinifier.minify(name, text) : text.replaceAll("(?s)/\\*.*?\\*/", ""))
-                .getBytes(StandardCharsets.UTF_8);
+        ScriptMinifier.minify(scripts).forEach((name, script) -> files.put(name, bytes(script)));
+        files.computeIfPresent(
+                "index.html",
+                (name, document) -> bytes(PRELOAD.matcher(new String(document, StandardCharsets.UTF_8))
+                        .replaceAll(link -> files.containsKey(link.group(1)) ? "$0" : "")));
+        return files;
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /** Arguments: the directory of the page's files, and where the packed ones go. */
@@ -55,12 +73,7 @@ final class PagePack {
     }
 
     static void pack(Path from, Path to) throws IOException {
-        Map<String, byte[]> files = new TreeMap<>();
-        try (Stream<Path> paths = Files.walk(from)) {
-            for (Path file : paths.filter(Files::isRegularFile).toList()) {
-                files.put(from.relativize(file).toString().replace('\\', '/'), shipped(file));
-            }
-        }
+        Map<String, byte[]> files = shipped(from);
         String version = version(files);
         StringBuilder list = new StringBuilder(version).append('\n');
         for (Map.Entry<String, byte[]> file : files.entrySet()) {

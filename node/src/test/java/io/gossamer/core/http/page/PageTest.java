@@ -15,12 +15,14 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -32,12 +34,44 @@ final class PageTest {
     private static final int FIRST_VIEW_GZIP_BYTES_MAX = 80 * 1024;
     private static final Pattern IMPORT = Pattern.compile("(?:from|import) \"([^\"]+)\"|import\\(\"([^\"]+)\"\\)");
 
+    private static Map<String, byte[]> shipped;
+
     private static List<Path> files(String... endings) throws IOException {
         try (Stream<Path> all = Files.walk(SOURCES)) {
             return all.filter(Files::isRegularFile)
                     .filter(file -> Stream.of(endings).anyMatch(file.toString()::endsWith))
                     .toList();
         }
+    }
+
+    @BeforeAll
+    static void minify() throws IOException {
+        shipped = PagePack.shipped(SOURCES);
+    }
+
+    /** A module that was merged counts as a part of its importer. */
+    private static int packedBytes(Path file) {
+        byte[] body = shipped.get(SOURCES.relativize(file).toString());
+        return body == null ? 0 : Gzip.pack(body, Gzip.BEST).length;
+    }
+
+    @Test
+    void whatIsShippedNamesOnlyWhatIsShipped() {
+        Pattern reference = Pattern.compile("(?:from ?|import ?|import\\()\"(\\.[^\"]+)\"|@version@/([^\"]+)\"");
+        Set<String> named = new TreeSet<>();
+        shipped.forEach((name, body) -> reference
+                .matcher(new String(body, StandardCharsets.UTF_8))
+                .results()
+                .map(found -> found.group(1) == null
+                        ? found.group(2)
+                        : Path.of(name).resolveSibling(found.group(1)).normalize().toString())
+                .forEach(named::add));
+
+        assertThat(shipped.keySet()).containsAll(named);
+        assertThat(named)
+                .containsAll(shipped.keySet().stream()
+                        .filter(name -> name.startsWith("js/"))
+                        .toList());
     }
 
     @Test
@@ -67,7 +101,7 @@ final class PageTest {
     void theWholePageIsSmall() throws Exception {
         long bytes = 0;
         for (Path file : files(".html", ".js", ".mjs", ".css", ".svg", ".woff2")) {
-            bytes += Gzip.pack(PagePack.shipped(file), Gzip.BEST).length;
+            bytes += packedBytes(file);
         }
         System.out.println("the page is " + bytes / 1024 + " kB packed");
         assertThat(bytes).isLessThan(GZIP_BYTES_MAX);
@@ -110,7 +144,7 @@ final class PageTest {
         collectStaticImports(SOURCES.resolve("js/main.js"), eager);
         long bytes = 0;
         for (Path file : eager) {
-            bytes += Gzip.pack(PagePack.shipped(file), Gzip.BEST).length;
+            bytes += packedBytes(file);
         }
         assertThat(bytes).isLessThan(FIRST_VIEW_GZIP_BYTES_MAX);
         for (Path file : files(".js", ".mjs")) {
