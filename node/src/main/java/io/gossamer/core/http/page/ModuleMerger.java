@@ -106,7 +106,9 @@ final class ModuleMerger {
         for (boolean own : List.of(true, false)) {
             uses.forEach((binding, nodes) -> {
                 if (binding.module().equals(file) == own) {
-                    String name = binding.name().matches("\\*|default") ? nodes.getFirst().getString() : binding.name();
+                    String name = binding.name().matches("\\*|default")
+                            ? nodes.getFirst().getString()
+                            : binding.name();
                     if (own && taken.contains(name)) {
                         throw new IllegalStateException(file + ": rename " + name + ", which hides a name in " + parts);
                     }
@@ -186,7 +188,8 @@ final class ModuleMerger {
     }
 
     private static List<Node> children(Node parent) {
-        return Stream.iterate(parent.getFirstChild(), Objects::nonNull, Node::getNext).toList();
+        return Stream.iterate(parent.getFirstChild(), Objects::nonNull, Node::getNext)
+                .toList();
     }
 
     private List<Node> imports(String module) {

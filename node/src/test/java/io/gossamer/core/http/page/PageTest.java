@@ -64,7 +64,10 @@ final class PageTest {
                 .results()
                 .map(found -> found.group(1) == null
                         ? found.group(2)
-                        : Path.of(name).resolveSibling(found.group(1)).normalize().toString())
+                        : Path.of(name)
+                                .resolveSibling(found.group(1))
+                                .normalize()
+                                .toString())
                 .forEach(named::add));
 
         assertThat(shipped.keySet()).containsAll(named);
