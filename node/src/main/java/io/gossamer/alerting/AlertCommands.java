@@ -17,6 +17,7 @@ import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.CloseAlertRequest;
 import io.gossamer.proto.ExpireSilenceRequest;
+import io.gossamer.proto.Precondition;
 import io.gossamer.proto.SilenceRecord;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -32,14 +33,20 @@ final class AlertCommands {
         this.decisions = decisions;
     }
 
-    CompletableFuture<ChangeReply> acknowledge(AcknowledgeRequest request) {
+    /** Completes with false if the alert's acknowledgement is no longer {@code seen}, so that the caller can decide again. */
+    CompletableFuture<Boolean> acknowledge(AcknowledgeRequest request, AcknowledgeAlert seen) {
         int length = request.getBy().length() + request.getComment().length();
         if (length > ControlLimits.ACKNOWLEDGEMENT_MAX) {
             throw tooLong("comment and name together", length, ControlLimits.ACKNOWLEDGEMENT_MAX);
         }
+        Precondition unchanged = Precondition.newBuilder()
+                .setAcknowledgement(seen.toBuilder().setAlertId(request.getAlertId()))
+                .build();
         return decisions
-                .decide(stamp ->
-                        Commands.acknowledge(stamp, request.getAlertId(), request.getBy(), request.getComment()))
+                .decideIf(
+                        unchanged,
+                        stamp -> Commands.acknowledge(
+                                stamp, request.getAlertId(), request.getBy(), request.getComment()))
                 .thenApply(view -> {
                     if (!view.open().containsKey(request.getAlertId()) && !isAcknowledged(view, request)) {
                         throw new CallFailure(
@@ -47,7 +54,7 @@ final class AlertCommands {
                                 "alert " + request.getAlertId() + " is resolved",
                                 "only pending and firing alerts can be acknowledged");
                     }
-                    return Replies.changed("acknowledged");
+                    return isAcknowledged(view, request);
                 });
     }
 

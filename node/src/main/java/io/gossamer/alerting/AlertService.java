@@ -193,7 +193,11 @@ public final class AlertService {
         ControlView view = replication.control().view();
         AlertRecord alert = view.open().get(request.getAlertId());
         if (alert == null || !wouldOverwrite(request, alert)) {
-            return commands.acknowledge(request);
+            AcknowledgeAlert seen = alert == null ? AcknowledgeAlert.getDefaultInstance() : alert.getAcknowledged();
+            return commands.acknowledge(request, seen)
+                    .thenCompose(applied -> applied
+                            ? CompletableFuture.completedFuture(Replies.changed("acknowledged"))
+                            : acknowledge(request));
         }
         String first = alert.getAcknowledged().getBy();
         String already = "already acknowledged" + (first.isEmpty() ? "" : " by " + first);

@@ -5,11 +5,14 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.gossamer.control.raft.CommandLog;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
+import io.gossamer.proto.AcknowledgeAlert;
+import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Command;
 import io.gossamer.proto.ControlSnapshot;
 import io.gossamer.proto.LogDeletionRecord;
 import io.gossamer.proto.MeshConfigState;
 import io.gossamer.proto.NoteRecord;
+import io.gossamer.proto.Precondition;
 import io.gossamer.proto.RefreshTokenRecord;
 import io.gossamer.proto.RuleSet;
 import io.gossamer.proto.SecurityState;
@@ -114,7 +117,11 @@ public final class ControlState implements CommandLog.ReplicatedState {
         try {
             Command command = Command.parseFrom(bytes);
             advance(command.getStamp());
-            act(command);
+            if (holds(command.getPrecondition())) {
+                act(command);
+            } else if (command.getPrecondition().hasTarget()) {
+                secretsDroppedIndex = index; // the log now has credentials that the state does not
+            }
             alerts.expire(stateNanos);
             notes = NoteTable.retain(notes, alerts::has);
             logDeletions = LogDeletionTable.expire(logDeletions, stateNanos);
@@ -133,6 +140,20 @@ public final class ControlState implements CommandLog.ReplicatedState {
         if (stamp.getWallUnixMillis() != 0) {
             wallUnixMillis = stamp.getWallUnixMillis();
         }
+    }
+
+    private boolean holds(Precondition precondition) {
+        return switch (precondition.getSeenCase()) {
+            case TARGET -> targets.has(precondition.getTarget());
+            case ACKNOWLEDGEMENT -> {
+                AcknowledgeAlert seen = precondition.getAcknowledgement();
+                AlertRecord alert = alerts.open().get(seen.getAlertId());
+                yield alert == null
+                        || !alert.hasAcknowledged()
+                        || alert.getAcknowledged().equals(seen);
+            }
+            case SEEN_NOT_SET -> true;
+        };
     }
 
     private void act(Command command) {

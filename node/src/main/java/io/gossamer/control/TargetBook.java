@@ -29,6 +29,10 @@ final class TargetBook {
         return new TreeMap<>(targets);
     }
 
+    boolean has(TargetRecord target) {
+        return target.equals(targets.get(target.getName()));
+    }
+
     void restore(List<TargetRecord> records, boolean usedChanges) {
         usesChanges = usedChanges;
         targets.clear();

@@ -14,6 +14,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.model.Capability;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.Tally;
+import io.gossamer.proto.AcknowledgeAlert;
 import io.gossamer.proto.AcknowledgeRequest;
 import io.gossamer.proto.AddNoteRequest;
 import io.gossamer.proto.AddSilenceReply;
@@ -38,6 +39,7 @@ import org.junit.jupiter.api.Test;
 class DecisionsTest {
     private static final StateStamp NOW =
             StateStamp.newBuilder().setElapsedNanos(1_000).build();
+    private static final AcknowledgeAlert NONE = AcknowledgeAlert.getDefaultInstance();
     private static final NodeId N3 = NodeId.parse("00000000000000000000000000000003");
     private static final NodeId N4 = NodeId.parse("00000000000000000000000000000004");
 
@@ -46,7 +48,8 @@ class DecisionsTest {
     private final ControlState control =
             new ControlState(new ControlLimits(5, 3, 1_000_000_000, 1, 1, 2, 8, 4, 4, 4_096, 2), tally);
 
-    private final Decisions decisions = new Decisions(this::propose, control);
+    private boolean upgraded = true;
+    private final Decisions decisions = new Decisions(this::propose, control, () -> upgraded);
     private final AlertCommands commands = new AlertCommands(decisions);
     private boolean late;
     private byte[] unapplied;
@@ -164,12 +167,42 @@ class DecisionsTest {
                 .setComment("on it")
                 .build();
         alert(AlertPhase.PHASE_FIRING, 0);
-        assertThat(commands.acknowledge(request).join().getText()).isEqualTo("acknowledged");
+        assertThat(commands.acknowledge(request, NONE).join()).isTrue();
         alert(AlertPhase.PHASE_RESOLVED, 2);
         assertRefused(
-                commands.acknowledge(request),
+                commands.acknowledge(request, NONE),
                 CallFailure.Kind.CONFLICT,
                 "alert a1 is resolved; only pending and firing alerts can be acknowledged");
+    }
+
+    private boolean acknowledge(String by, AcknowledgeAlert seen) {
+        return commands.acknowledge(
+                        AcknowledgeRequest.newBuilder()
+                                .setAlertId("a1")
+                                .setBy(by)
+                                .build(),
+                        seen)
+                .join();
+    }
+
+    @Test
+    void anAcknowledgementReplacesOnlyTheOneThatWasSeen() {
+        alert(AlertPhase.PHASE_FIRING, 0);
+        assertThat(acknowledge("ann", NONE)).isTrue();
+        assertThat(CapabilityGuard.requiredBy(unapplied)).containsExactly(Capability.PRECONDITIONS);
+        assertThat(acknowledge("bob", NONE)).isFalse();
+
+        AcknowledgeAlert first = control.view().alert("a1").orElseThrow().getAcknowledged();
+        assertThat(first.getBy()).isEqualTo("ann");
+        assertThat(acknowledge("bob", first)).isTrue();
+    }
+
+    @Test
+    void anAcknowledgementNeedsNoCapabilityDuringAnUpgrade() {
+        upgraded = false;
+        alert(AlertPhase.PHASE_FIRING, 0);
+        assertThat(acknowledge("ann", NONE)).isTrue();
+        assertThat(CapabilityGuard.requiredBy(unapplied)).isEmpty();
     }
 
     private CompletableFuture<?> note(String alertId, String text) {
@@ -227,7 +260,7 @@ class DecisionsTest {
                 .setBy("me")
                 .setComment("x".repeat(1_023))
                 .build();
-        assertThatThrownBy(() -> commands.acknowledge(request))
+        assertThatThrownBy(() -> commands.acknowledge(request, NONE))
                 .hasMessage("comment and name together: 1025 characters")
                 .hasFieldOrPropertyWithValue("kind", CallFailure.Kind.INVALID);
         assertThat(index).isZero();

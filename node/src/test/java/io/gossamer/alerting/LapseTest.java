@@ -40,7 +40,8 @@ class LapseTest {
                     world.commit(command);
                     return CompletableFuture.completedFuture(world.state.view().index());
                 },
-                world.state);
+                world.state,
+                () -> true);
         CloseAlertRequest request = CloseAlertRequest.newBuilder()
                 .setAlertId(world.state.view().open().firstKey())
                 .setBy("ops")

@@ -13,7 +13,10 @@ public enum Capability {
     CONFIG_REDACTION(23),
 
     /** One silence for alerts that have no matchers in common, such as those of an incident. */
-    SILENCE_ALTERNATIVES(24);
+    SILENCE_ALTERNATIVES(24),
+
+    /** Commands that are skipped if their target or acknowledgement has changed since they were proposed. */
+    PRECONDITIONS(25);
 
     /** Bits 0 to 18 and 21. Every release in a mesh has these features, but 0.7 still looks for their bits. */
     private static final long COMMON = (1L << 19) - 1 | 1L << 21;

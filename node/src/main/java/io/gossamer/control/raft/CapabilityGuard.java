@@ -21,7 +21,9 @@ public final class CapabilityGuard {
     private record Fields(int first, int last, Capability capability) {}
 
     private static final List<Fields> FIELDS = List.of(
-            new Fields(210, 214, Capability.CONFIG_REDACTION), new Fields(215, 219, Capability.SILENCE_ALTERNATIVES));
+            new Fields(210, 214, Capability.CONFIG_REDACTION),
+            new Fields(215, 219, Capability.SILENCE_ALTERNATIVES),
+            new Fields(220, 224, Capability.PRECONDITIONS));
 
     private CapabilityGuard() {}
 

@@ -8,11 +8,13 @@ import io.gossamer.core.rpc.Replies;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.Command;
+import io.gossamer.proto.Precondition;
 import io.gossamer.proto.StateStamp;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -27,6 +29,7 @@ public final class Decisions {
 
     private final Log log;
     private final ControlState control;
+    private final BooleanSupplier preconditionsSupported;
     /** At most as many as the log lets be under way. */
     private final Set<Awaited> awaited = ConcurrentHashMap.newKeySet();
 
@@ -37,7 +40,8 @@ public final class Decisions {
         CompletableFuture<Long> propose(Function<StateStamp, Command> command);
     }
 
-    public Decisions(Log log, ControlState control) {
+    public Decisions(Log log, ControlState control, BooleanSupplier preconditionsSupported) {
+        this.preconditionsSupported = preconditionsSupported;
         this.log = log;
         this.control = control;
         control.onChange(this::onChange);
@@ -46,6 +50,18 @@ public final class Decisions {
     /** The state after the command, as this node has it. */
     public CompletableFuture<ControlView> decide(Function<StateStamp, Command> command) {
         return log.propose(command).thenCompose(this::stateAt);
+    }
+
+    /**
+     * As {@link #decide}, but the command is skipped if what its caller has seen has changed by then. While a member runs 0.7, it is
+     * applied regardless.
+     */
+    public CompletableFuture<ControlView> decideIf(Precondition seen, Function<StateStamp, Command> command) {
+        if (seen.getSeenCase() == Precondition.SeenCase.SEEN_NOT_SET || !preconditionsSupported.getAsBoolean()) {
+            return decide(command);
+        }
+        return decide(
+                stamp -> command.apply(stamp).toBuilder().setPrecondition(seen).build());
     }
 
     private CompletableFuture<ControlView> stateAt(long index) {

@@ -18,8 +18,10 @@ import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.scheduler.Scheduler;
 import io.gossamer.core.tls.RaftSecurity;
+import io.gossamer.model.Capability;
 import io.gossamer.model.Member;
 import io.gossamer.model.MemberState;
+import io.gossamer.model.MembershipView;
 import io.gossamer.model.NodeId;
 import io.gossamer.model.RaftView;
 import io.gossamer.model.Tally;
@@ -95,7 +97,7 @@ public final class ReplicationModule implements NodeModule {
                 membership.channels()::channel,
                 mesh,
                 security));
-        this.decisions = new Decisions(this::propose, control);
+        this.decisions = new Decisions(this::propose, control, this::supportsPreconditions);
         this.raftService = new RaftService(consensus, membership.directory(), context.clock());
         this.memberService = new MemberService(context.clock(), membership, this, decisions, leaveMesh);
     }
@@ -263,6 +265,15 @@ public final class ReplicationModule implements NodeModule {
 
     public Decisions decisions() {
         return decisions;
+    }
+
+    /** Members without a vote apply commands too. A voter whose record is unknown would get the command refused. */
+    private boolean supportsPreconditions() {
+        MembershipView members = membership.view();
+        return Capability.PRECONDITIONS.onAllMembers(members)
+                && Capability.PRECONDITIONS
+                        .votersLacking(consensus().view(), members)
+                        .isEmpty();
     }
 
     public ConsensusNode consensus() {

@@ -26,6 +26,7 @@ import io.gossamer.proto.AddTargetRequest;
 import io.gossamer.proto.ApplyTargetsReply;
 import io.gossamer.proto.ApplyTargetsRequest;
 import io.gossamer.proto.ChangeReply;
+import io.gossamer.proto.Precondition;
 import io.gossamer.proto.ProbeOptions;
 import io.gossamer.proto.Redaction;
 import io.gossamer.proto.RemoveTargetRequest;
@@ -165,13 +166,22 @@ final class TargetCatalog {
                 .setDefaultTimeout(TargetDefinitions.hasDefaultTimeout(target));
     }
 
-    private static void requireVersion(TargetRecord target, String expected) {
-        if (!expected.isEmpty() && !expected.equals(described(target).getVersion())) {
-            throw new CallFailure(
-                    CallFailure.Kind.CONFLICT,
-                    "target " + target.getName() + " was changed meanwhile",
-                    "read it again, and repeat your change");
+    /** Returns what must still hold when the change is applied. */
+    private static Precondition requireVersion(TargetRecord target, String expected) {
+        if (expected.isEmpty()) {
+            return Precondition.getDefaultInstance();
         }
+        if (!expected.equals(described(target).getVersion())) {
+            throw changedMeanwhile(target);
+        }
+        return Precondition.newBuilder().setTarget(target).build();
+    }
+
+    private static CallFailure changedMeanwhile(TargetRecord target) {
+        return new CallFailure(
+                CallFailure.Kind.CONFLICT,
+                "target " + target.getName() + " was changed meanwhile",
+                "read it again, and repeat your change");
     }
 
     CompletableFuture<AddTargetReply> add(AddTargetRequest request) {
@@ -186,7 +196,7 @@ final class TargetCatalog {
         TargetChanges creation =
                 plan.batches().get(0).toBuilder().setCreateOnly(true).build();
         MeshPicture now = picture.get();
-        return change(creation, plan.many()).thenApply(after -> {
+        return change(creation, plan.many(), Precondition.getDefaultInstance()).thenApply(after -> {
             if (!TargetPlan.isIn(after.targets(), target)) {
                 throw refused(after, target.getName()); // a concurrent request came first
             }
@@ -202,9 +212,9 @@ final class TargetCatalog {
     CompletableFuture<ApplyTargetsReply> edit(AddTargetRequest request) {
         return decisions.decide(Commands::tick).thenCompose(view -> {
             TargetRecord stored = known(request.getName());
-            requireVersion(stored, request.getExpectedVersion());
+            Precondition unchanged = requireVersion(stored, request.getExpectedVersion());
             TargetRecord edited = define(withCredentials(request, stored));
-            return execute(TargetPlan.of(view.targets(), List.of(edited), false), view);
+            return execute(TargetPlan.of(view.targets(), List.of(edited), false), view, unchanged);
         });
     }
 
@@ -249,28 +259,36 @@ final class TargetCatalog {
         // The tick brings this node up to date, so that a stale list cannot make a change look unnecessary.
         return decisions
                 .decide(Commands::tick)
-                .thenCompose(view -> execute(TargetPlan.of(view.targets(), wanted, request.getPrune()), view));
+                .thenCompose(view -> execute(
+                        TargetPlan.of(view.targets(), wanted, request.getPrune()),
+                        view,
+                        Precondition.getDefaultInstance()));
     }
 
-    private CompletableFuture<ApplyTargetsReply> execute(TargetPlan plan, ControlView before) {
+    private CompletableFuture<ApplyTargetsReply> execute(TargetPlan plan, ControlView before, Precondition seen) {
         CompletableFuture<ControlView> state = CompletableFuture.completedFuture(before);
         for (TargetChanges batch : plan.batches()) {
-            state = state.thenCompose(previous -> change(batch, plan.many()));
+            state = state.thenCompose(previous -> change(batch, plan.many(), seen));
         }
         return state.thenApply(after -> {
             if (!plan.put().stream().allMatch(target -> TargetPlan.isIn(after.targets(), target))) {
-                throw new CallFailure(
-                        CallFailure.Kind.CONFLICT, "the target list was changed concurrently", "apply it again");
+                throw seen.hasTarget()
+                        ? changedMeanwhile(seen.getTarget())
+                        : new CallFailure(
+                                CallFailure.Kind.CONFLICT,
+                                "the target list was changed concurrently",
+                                "apply it again");
             }
             return plan.summary();
         });
     }
 
-    private CompletableFuture<ControlView> change(TargetChanges changes, boolean many) {
-
-        return decisions.decide(stamp -> Commands.changeTargets(stamp, changes).toBuilder()
-                .setManyTargets(many)
-                .build());
+    private CompletableFuture<ControlView> change(TargetChanges changes, boolean many, Precondition seen) {
+        return decisions.decideIf(
+                seen,
+                stamp -> Commands.changeTargets(stamp, changes).toBuilder()
+                        .setManyTargets(many)
+                        .build());
     }
 
     /** Spells {@code node=} names as the members do, since each node compares them exactly. Unknown ones may join later. */
@@ -349,9 +367,14 @@ final class TargetCatalog {
                     "no target has exactly that URL",
                     "to remove the similar one, run: gossamer target rm " + Escape.shell(name));
         }
-        requireVersion(target, request.getExpectedVersion());
+        Precondition unchanged = requireVersion(target, request.getExpectedVersion());
         return decisions
-                .decide(stamp -> Commands.removeTarget(stamp, name, request.getBy()))
-                .thenApply(after -> Replies.changed("Removed target " + name));
+                .decideIf(unchanged, stamp -> Commands.removeTarget(stamp, name, request.getBy()))
+                .thenApply(after -> {
+                    if (unchanged.hasTarget() && after.targets().containsKey(name)) {
+                        throw changedMeanwhile(target);
+                    }
+                    return Replies.changed("Removed target " + name);
+                });
     }
 }

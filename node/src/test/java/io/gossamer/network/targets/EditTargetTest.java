@@ -2,16 +2,20 @@ package io.gossamer.network.targets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.daemon.EmbeddedNode;
 import io.gossamer.proto.AddTargetRequest;
+import io.gossamer.proto.MeshGrpc;
 import io.gossamer.proto.ProbeOptions;
 import io.gossamer.proto.RemoveTargetRequest;
 import io.gossamer.proto.TargetAdminGrpc;
 import io.gossamer.proto.TargetRecord;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +51,44 @@ final class EditTargetTest {
                                     .setExpectedVersion(version)
                                     .build()))
                     .hasMessageContaining("changed meanwhile");
+        }
+    }
+
+    @Test
+    void ofSimultaneousChangesOfOneVersionOnlyOneIsApplied(@TempDir Path directory) throws Exception {
+        try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of())) {
+            var targets = TargetAdminGrpc.newFutureStub(node.channel());
+            for (int round = 0; round < 10; round++) {
+                AddTargetRequest.Builder shop = AddTargetRequest.newBuilder()
+                        .setName("shop" + round)
+                        .setUrl("http://127.0.0.1:" + node.ports().http() + "/livez");
+                String version = node.mesh().addTarget(shop.build()).getTarget().getVersion();
+                shop.setExpectedVersion(version);
+
+                // Each change is named by the interval that it leaves, which is 0 for the removal.
+                Map<Long, Future<?>> changes = new TreeMap<>();
+                for (long seconds = 21; seconds <= 24; seconds++) {
+                    changes.put(
+                            seconds,
+                            targets.editTarget(
+                                    shop.setEverySeconds((double) seconds).build()));
+                }
+                if (round % 2 == 1) {
+                    RemoveTargetRequest removal = RemoveTargetRequest.newBuilder()
+                            .setName(shop.getName())
+                            .setExpectedVersion(version)
+                            .build();
+                    changes.put(0L, MeshGrpc.newFutureStub(node.channel()).removeTarget(removal));
+                }
+                changes.values().removeIf(change -> catchThrowable(change::get) != null);
+
+                TargetRecord left = node.module(ReplicationModule.class)
+                        .control()
+                        .view()
+                        .targets()
+                        .getOrDefault(shop.getName(), TargetRecord.getDefaultInstance());
+                assertThat(changes).containsOnlyKeys(left.getEveryNanos() / 1_000_000_000);
+            }
         }
     }
 
