@@ -7,9 +7,12 @@ import io.gossamer.traceql.Expression.Literal;
 import io.gossamer.traceql.Expression.Logical;
 import io.gossamer.traceql.Expression.Not;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -95,6 +98,9 @@ final class Evaluator {
 
     private Predicate<SpanView> compileCondition(Expression expression) {
         if (expression instanceof Logical logical) {
+            if (!logical.all()) {
+                excuseBothTypes(logical.operands());
+            }
             List<Predicate<SpanView>> operands =
                     logical.operands().stream().map(this::condition).toList();
             return span -> {
@@ -127,6 +133,28 @@ final class Evaluator {
             return span -> constant;
         }
         return comparison(new Binary(Operator.EQUAL, expression, Literal.TRUE, Type.BOOLEAN));
+    }
+
+    /** A field that is compared both with a string and with another type, as in {@code .a = 1 || .a = "1"}, leaves no span out. */
+    private void excuseBothTypes(List<Expression> alternatives) {
+        Map<Expression, Boolean> wantsString = new HashMap<>();
+        Set<Expression> both = new HashSet<>();
+        for (Expression alternative : alternatives) {
+            if (alternative instanceof Binary binary
+                    && binary.left() instanceof Attribute field
+                    && binary.right() instanceof Literal literal
+                    && literal.value() != null) {
+                boolean isString = literal.value() instanceof String;
+                if (wantsString.computeIfAbsent(field, _ -> isString) != isString) {
+                    both.add(field);
+                }
+            }
+        }
+        for (Expression alternative : alternatives) {
+            if (alternative instanceof Binary binary && both.contains(binary.left())) {
+                mistyped.add(binary.left());
+            }
+        }
     }
 
     private Predicate<SpanView> comparison(Binary binary) {

@@ -247,6 +247,8 @@ class TraceQlQueriesTest {
                 .singleElement()
                 .asString()
                 .startsWith(".code is a string in some spans");
+        assertThat(run("{ .code = 7 || .code = \"7\" }").getCoverage().getWarningsList())
+                .isEmpty();
         assertThat(traceQl.run(TraceQlRequest.newBuilder()
                                 .setQ("{} | rate()")
                                 .setEnd(Timestamps.fromMillis(TestMesh.NOW_MILLIS + 1))
