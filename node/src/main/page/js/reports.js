@@ -1,7 +1,7 @@
 // @ts-check
 // Availability over a past period, with links to the report and the exports of the same selection.
-import { html } from "./ui.js";
-import { url, useGet } from "./api.js";
+import { html, useState } from "./ui.js";
+import { get, url, useGet } from "./api.js";
 import { Heading, Refusal, Table, Unreached, number } from "./parts.js";
 import { setQuery } from "./route.js";
 import { Term } from "./terms.js";
@@ -54,11 +54,23 @@ export default function Reports({ query }) {
   const period = { ...sinceUntil(rangeOf(query)), ...(query.until && { until: query.until }) };
   const selection = { ...period, from: query.from, to: query.to };
   const { data, failure, loading } = useGet("aggregate", { ...selection, by: query.by }, { timeoutSeconds: 300 });
+  const [refused, setRefused] = useState(null);
+  const hosts = { from: query.from, to: query.to }, key = JSON.stringify(hosts);
+  // A browser would save the node's refusal as the file. Reading the whole period can take minutes, so a short one is tried.
+  const follow = (/** @type {any} */ event) => {
+    if (data || !/[?&](from|to)=/.test(event.currentTarget.href)) return;
+    event.preventDefault();
+    const link = event.currentTarget.cloneNode();
+    get("aggregate", { ...hosts, since: "10s" }, 30).then(() => link.click(), (reason) => {
+      setRefused({ key, reason });
+      scrollTo(0, 0);
+    });
+  };
   const tables = { Links: selection, Targets: selection, Alerts: period, Spans: period };
   return html`<div class="stack">
     <${Heading} title="Reports" note="Availability of links">
-      <a class="button" href=${url("report", selection)} target="_blank" rel="noopener">Open full report</a>
-      <a class="button" href=${url("report", { ...selection, format: "pdf" })} download="">Download PDF</a>
+      <a class="button" href=${url("report", selection)} target="_blank" rel="noopener" onClick=${follow}>Open full report</a>
+      <a class="button" href=${url("report", { ...selection, format: "pdf" })} download="" onClick=${follow}>Download PDF</a>
     <//>
     <section class="card stack">
       <div class="filters">
@@ -66,7 +78,7 @@ export default function Reports({ query }) {
         ${Object.entries({ from: "From ", to: "To " }).map(([name, label]) => html`<label>${label}<input type="text" name=${name} key=${query[name]} defaultValue=${query[name] || ""}
           placeholder="zone=eu, tag=role=db" onChange=${(/** @type {any} */ event) => setQuery({ [name]: event.target.value })} /></label>`)}
       </div>
-      <${Refusal} failure=${failure} />
+      <${Refusal} failure=${failure ?? (!data && refused?.key === key ? refused.reason : null)} />
       ${loading && html`<p class="soft" role="status">Reading history…</p>`}
       ${data && !failure && html`<${Unreached} nodes=${data.unreached} /><${Groups} groups=${data.groups || []} />`}
     </section>
@@ -74,7 +86,7 @@ export default function Reports({ query }) {
       <h2>Export this period</h2>
       <${Table} label="Exports" columns=${["Data", ...Object.values(FORMATS)]} rows=${Object.entries(tables).map(([table, parameters]) => ({ cells: [
         table, ...Object.entries(FORMATS).map(([extension, text]) => html`
-          <a href=${url(`export/${table.toLowerCase()}.${extension}`, parameters)} download="" aria-label=${`${table} as ${text}`}>${text}</a>`)] }))} />
+          <a href=${url(`export/${table.toLowerCase()}.${extension}`, parameters)} download="" onClick=${follow} aria-label=${`${table} as ${text}`}>${text}</a>`)] }))} />
     </section>
   </div>`;
 }
