@@ -1,8 +1,9 @@
 // @ts-check
 // Creates, lists and revokes API tokens.
-import { html, useEffect, useState } from "../ui.js";
+import { html, useEffect, useSignals, useState } from "../ui.js";
 import { post } from "../api.js";
 import { DialogButton, FormDialog, Input, Select } from "../forms.js";
+import { answeredAt } from "../live.js";
 import { may, session, userName } from "../login.js";
 import { ACTIONS, Card, Empty, Heading, Refusal, Snippet, Table, Tag, optional, wrapping } from "../parts.js";
 import { clock } from "../words.js";
@@ -11,11 +12,12 @@ const ROLES = { reader: "reader: see everything", operator: "operator: also ackn
 const LIFETIMES = [["86400", "After 1 day"], ["2592000", "After 30 days"], ["31536000", "After 1 year"], ["0", "Never"]];
 
 export default function Tokens() {
+  useSignals(answeredAt);
   const [created, setCreated] = useState(null);
   const [{ data, failure }, setList] = useState({});
-  const reload = () => void post("list-tokens", {}).then((reply) => setList({ data: reply }), (refused) => setList({ failure: refused }));
+  const reload = () => void post("list-tokens", {}).then((reply) => setList({ data: reply }), (refused) => setList((/** @type {object} */ old) => ({ ...old, failure: refused })));
   const signedIn = may("admin") && Boolean(userName());
-  useEffect(() => void (signedIn && reload()), [signedIn]);
+  useEffect(() => void (signedIn && reload()), [signedIn, answeredAt.value]);
   const create = async (/** @type {Record<string, string>} */ { name, role, ttl }) => {
     setCreated(await post("create-token", { name, role, ttlSeconds: Number(ttl) }));
     reload();

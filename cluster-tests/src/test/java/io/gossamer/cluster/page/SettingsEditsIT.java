@@ -176,8 +176,9 @@ class SettingsEditsIT extends TwoBrowsers {
         edit(bob, "#create-token", "name", "deployments-of-the-shop");
         assertThat(answer(bob)).contains("already exists");
 
-        ann.click("[data-token^=deployments] button");
-        submit(ann);
+        show(bob, "#/tokens");
+        bob.click("[data-token^=deployments] button");
+        submit(bob);
         ann.awaitText("[data-token^=deployments]", "revoked");
         assertThat(ann.has("#new-token")).isFalse();
     }
