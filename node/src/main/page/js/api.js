@@ -5,6 +5,7 @@ import { signal, useEffect, useState } from "./ui.js";
 export const API = "api/v1/";
 
 const BUSY_RETRY_MILLIS = [100, 200, 400, 800, 1600];
+const UNREACHED_RETRY_SECONDS = 3;
 /** A browser has six connections to one host. The event stream holds one, and views leave another for changes and for the overview. */
 const VIEW_READS_MAX = 4;
 
@@ -23,6 +24,9 @@ export class Refused extends Error {
     this.status = status;
   }
 }
+
+/** The request did not reach a node, so repeating it costs the node nothing. */
+class Unreached extends Refused {}
 
 let reading = 0;
 let hidden = false;
@@ -63,7 +67,7 @@ async function call(address, options, seconds, ends = []) {
     try {
       json = JSON.parse(text);
     } catch {
-      if ([502, 503, 504].includes(reply.status)) throw new Refused("the proxy gets no answer from a node (HTTP " + reply.status + ")", "", reply.status);
+      if ([502, 503, 504].includes(reply.status)) throw new (reply.status === 504 ? Refused : Unreached)("the proxy gets no answer from a node (HTTP " + reply.status + ")", "", reply.status);
       throw new Refused("the response is not JSON (HTTP " + reply.status + ")", "", reply.status);
     }
     if (!reply.ok) {
@@ -72,7 +76,7 @@ async function call(address, options, seconds, ends = []) {
     return json;
   } catch (failure) {
     if (failure instanceof Refused) throw failure;
-    throw new Refused(stop.signal.aborted ? `no response within ${seconds} s` : "this node is not responding", "", 0);
+    throw stop.signal.aborted ? new Refused(`no response within ${seconds} s`, "", 0) : new Unreached("this node is not responding", "", 0);
   } finally {
     clearTimeout(timer);
     for (const end of ends) end.removeEventListener("abort", abort);
@@ -143,7 +147,7 @@ export function post(path, body, seconds = 10) {
 
 /**
  * Reads a route for a component, and again when the parameters change. A failed refresh keeps the last data.
- * A read that is no longer wanted is ended, which frees its connection.
+ * A read that reached no node is repeated. A read that is no longer wanted is ended, which frees its connection.
  * @param {string | null} path null sends no request
  * @param {Record<string, unknown>} [parameters]
  * @param {{refreshSeconds?: number, timeoutSeconds?: number}} [options]
@@ -158,10 +162,11 @@ export function useGet(path, parameters = {}, { refreshSeconds = 0, timeoutSecon
     if (!address) return undefined;
     const unwanted = new AbortController();
     let timer = 0;
-    const finish = (/** @type {object} */ result) => {
+    const finish = (/** @type {{data?: any, failure?: Refused}} */ result) => {
       if (unwanted.signal.aborted) return;
       setState((/** @type {any} */ old) => ({ address, round, data: old.address === address ? old.data : null, ...result }));
-      if (refreshSeconds) timer = window.setInterval(() => document.hidden || reload(), refreshSeconds * 1000);
+      const seconds = result.failure instanceof Unreached ? UNREACHED_RETRY_SECONDS : refreshSeconds;
+      if (seconds) timer = window.setInterval(() => document.hidden || reload(), seconds * 1000);
     };
     readInTurn(address, timeoutSeconds, unwanted.signal).then((data) => finish({ data }), (failure) => finish({ failure }));
     return () => {
