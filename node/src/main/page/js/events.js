@@ -18,6 +18,9 @@ export function shapeOf(kind) {
   return found ? { shape: found[1], level: found[2] } : { shape: "·", level: "unknown" };
 }
 
+/** The node writes "a → b" for what a's probes show of b, which is a round trip. */
+export const subjectOf = ({ kind, subject }) => (/^(link|analysis)\./.test(kind) ? subject.replace(" → ", " ⇄ ") : subject);
+
 function hrefOf(event) {
   if (event.labels.alert) return alertTo(event.labels.alert);
   const ends = event.subject.split(" → ");
@@ -28,7 +31,7 @@ function hrefOf(event) {
 export function EventLine({ event, times = 1, brief = false }) {
   const { shape, level } = shapeOf(event.kind);
   const href = hrefOf(event);
-  const subject = event.kind.startsWith("link.") ? event.subject.replace(" → ", " ⇄ ") : event.subject;
+  const subject = subjectOf(event);
   const what = event.kind.replace(/^.*?\./, "").replaceAll("_", " "), text = readable(event.text, event.at);
   return html`<div class="event">
     <time datetime=${event.at}>${clock(event.at)}</time>

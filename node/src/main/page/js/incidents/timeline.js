@@ -2,7 +2,7 @@
 // What happened in an incident, oldest first: changes, its alerts, who was notified and who acknowledged, notes, and events of the hosts concerned.
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
-import { shapeOf } from "../events.js";
+import { shapeOf, subjectOf } from "../events.js";
 import { Card, SHAPES } from "../parts.js";
 import { sinceUntil } from "../time-range.js";
 import { clock, count } from "../words.js";
@@ -18,9 +18,9 @@ const MARGIN_MILLIS = 60000;
 const STATES = ["up", "degraded", "down", "alive", "suspect", "unreachable", "dead", "stopped"];
 
 /** @param {{kind: string, subject: string, text: string}} event */
-function describe({ kind, subject, text }) {
-  const [, what] = kind.split(".");
-  return STATES.includes(what) ? `${subject} is ${what}` : `${subject}: ${text}`;
+function describe(event) {
+  const [, what] = event.kind.split(".");
+  return subjectOf(event) + (STATES.includes(what) ? " is " + what : ": " + event.text);
 }
 
 /** @param {any} alert @returns {Entry[]} */
