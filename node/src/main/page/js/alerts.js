@@ -62,7 +62,9 @@ export function AlertsView({ query }) {
     Enter: () => list[cursor] && location.assign(alertTo(list[cursor].id)),
   });
   const active = (/** @type {string} */ state) => all.filter((alert) => alert.state === state && !alert.silenced && !alert.inhibited).length;
-  const note = `${active("FIRING")} firing, ${active("PENDING")} pending` + (alertsAge.value > 5 ? `; this host's copy is ${span(alertsAge.value)} old` : "");
+  const silenced = all.filter((alert) => alert.silenced && !alert.resolvedAt).length;
+  const note = `${active("FIRING")} firing, ${active("PENDING")} pending` + (silenced ? `, ${silenced} silenced` : "")
+    + (alertsAge.value > 5 ? `; this host's copy is ${span(alertsAge.value)} old` : "");
   const rows = list.slice(0, ROWS_MAX).map((alert, at) => ({ key: alert.id, class: at === cursor ? "chosen" : "", "data-alert": alert.id, "data-state": alert.state, cells: [
     alert.recovering ? html`<span class="badge">recovering</span>` : alert.state === "FIRING" ? html`<${Severity} severity=${alert.severity} />`
       : html`<span class=${alert.resolvedAt ? "tag ok" : "badge"}>${alert.resolvedAt ? "resolved" : html`<${Term} name="pending" />`}</span>`,

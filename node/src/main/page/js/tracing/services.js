@@ -51,10 +51,13 @@ export function Services({ query }) {
     ${unavailable.filter((node) => node.name === service).map((node) => html`<${Availability} node=${node} />`)}
     ${range.live && html`<${Involvement} name=${service} />`}
     ${row.measuredBy && html`<div class="soft small">${sourceOf(row)}</div>`}`;
+  const nothing = Object.values(deploymentOf(query)).some(Boolean)
+    ? html`<${Empty} title="No matching requests">Set a filter to “Any”, or choose a longer time range.<//>`
+    : html`<${GettingStarted} signal="requests in this time range" />`;
   return html`<${Heading} title="Services"><${Filters} values=${stats.data?.filterValues} query=${query} /><//>
     <${Outcome} of=${graph.failure ? graph : stats} />
     ${stats.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} earlier=${graph.earlier} named=${stats.data?.coverage} services=${measured} range=${range} query=${query} filters=${deploymentOf(query)} />`}
-    ${stats.data && (rows.length ? html`<${StatsTable} heading="Service" rows=${rows} earlier=${stats.earlier?.services} name=${name} />` : dataUnavailable(stats.data.coverage) ?? html`<${GettingStarted} signal="requests in this time range" />`)}`;
+    ${stats.data && (rows.length ? html`<${StatsTable} heading="Service" rows=${rows} earlier=${stats.earlier?.services} name=${name} />` : dataUnavailable(stats.data.coverage) ?? nothing)}`;
 }
 
 /** @param {import("../views.js").ViewProps} props */

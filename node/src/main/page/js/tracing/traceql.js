@@ -14,14 +14,15 @@ export const deploymentTerms = (query) => Object.entries(DEPLOYMENT).filter(([na
 export const BUILDER_KEYS = ["service", "operation", "attributes", "min", "max", "status", "verdict", "link", ...Object.keys(DEPLOYMENT)];
 
 const STRING = /"(?:[^"\\]|\\.)*"|`[^`]*`/g;
-const CONDITION = /^([^\s=!<>]+)\s*(?:(=~|!~|!=|>=|<=|=|>|<)\s*(.*))?$/;
+const CONDITION = /^("[^"]+"|[^=!<>]+?)\s*(?:(=~|!~|!=|>=|<=|=|>|<)\s*(.*))?$/;
 
 /** @param {string} text */
 const quote = (text) => JSON.stringify(text);
 
 /** @param {string} term such as `http.route=/cart`, `status>499` or `user.id` */
 function attributeCondition(term) {
-  const [, key = term, operator, written] = CONDITION.exec(term) ?? [];
+  const [, name = term, operator, written] = CONDITION.exec(term) ?? [];
+  const key = name.replace(/^"(.*)"$/, "$1");
   if (key === "error" && (!operator || (operator === "=" && written === "true"))) return "status = error";
   const field = "." + (/^[\w.]+$/.test(key) ? key : quote(key));
   if (!operator) return field + " != nil";
