@@ -3,6 +3,7 @@
 import { batch, computed, signal } from "./ui.js";
 import { API, get } from "./api.js";
 import { readColumns } from "./matrix-model.js";
+import { nowMillis, observeNodeTime } from "./node-clock.js";
 
 const POLL_MILLIS = 5000;
 const COUNTING_POLL_MILLIS = 1000;
@@ -86,7 +87,9 @@ async function round() {
   const names = needed;
   const parts = Promise.allSettled(names.map((name) => PARTS[name][0]()));
   try {
+    const asked = Date.now();
     const reply = await get("overview", {}, OVERVIEW_SECONDS_MAX);
+    observeNodeTime(reply.now, Date.now() - asked);
     // at first what is there is shown at once; later one drawing a round is enough
     if (!answeredAt.value) take(reply, [], []);
     take(reply, names, await parts);
@@ -168,7 +171,7 @@ let arrived = [];
 function takeEvent(event) {
   arrived.push({ ...event, sequence: Number(event.sequence), time: Date.parse(event.at) });
   if (arrived.length === 1) queueMicrotask(sort);
-  if (Date.now() - arrived[0].time < 60000) soon();
+  if (nowMillis() - arrived[0].time < 60000) soon();
 }
 
 /** A stream that begins anew repeats what is known: told apart by number and time. */

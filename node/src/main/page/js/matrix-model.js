@@ -1,4 +1,5 @@
 // The matrix as columns of numbers, and as rows and columns to draw. No drawing and no network here.
+import { nowMillis } from "./node-clock.js";
 
 const UNKNOWN = 1;
 export const UP = 2;
@@ -16,7 +17,7 @@ class Matrix {
   constructor(columns, nodes) {
     Object.assign(this, columns);
     this.nodes = nodes;
-    this.readAt = Date.now();
+    this.readAt = nowMillis();
     this.places = new Int32Array(nodes.length * nodes.length);
     for (let at = 0; at < this.from.length; at++) this.places[this.from[at] * nodes.length + this.to[at]] = at + 1;
   }

@@ -2,6 +2,7 @@
 // The Targets view: every probed service, and one target with its results per node and its history.
 import { html } from "./ui.js";
 import { useGet } from "./api.js";
+import { nowMillis } from "./node-clock.js";
 import { href, nodeTo } from "./route.js";
 import { Card, Empty, Facts, Filter, Heading, Refusal, Table, Tag, Unreached, number, optional, wrapping } from "./parts.js";
 import { RemoveTarget, TargetButton } from "./target-form.js";
@@ -119,7 +120,7 @@ function firstToExpire(target) {
 
 /** @param {{ends: string}} props */
 function Expiry({ ends }) {
-  const left = (Date.parse(ends) - Date.now()) / 1000;
+  const left = (Date.parse(ends) - nowMillis()) / 1000;
   if (left < 0) return html`<span class="bad" title=${clock(ends)}>expired ${span(-left)} ago</span>`;
   return html`<span class=${left < EXPIRY_WARNING_DAYS * 86400 ? "warn" : ""} title=${clock(ends)}>expires in ${span(left)}</span>`;
 }

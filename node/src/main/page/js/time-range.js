@@ -2,6 +2,7 @@
 // The time range that all views share. It lives in the URL: `range=6h` or `start` and `end` in Unix seconds, and `compare`.
 import { signal, useEffect } from "./ui.js";
 import { useGet } from "./api.js";
+import { nowMillis } from "./node-clock.js";
 import { route, setQuery } from "./route.js";
 import { clock, span } from "./words.js";
 
@@ -43,7 +44,7 @@ export const presetOf = (query) => (secondsOf(query.range) ? query.range : (defa
 /** @param {Query} query @returns {Range} */
 export function rangeOf(query) {
   const live = !isFixed(query);
-  const end = live ? Math.ceil(Date.now() / 10000) * 10 : Number(query.end);
+  const end = live ? Math.ceil(nowMillis() / 10000) * 10 : Number(query.end);
   const start = live ? end - (secondsOf(presetOf(query)) || 3600) : Number(query.start);
   return { start, end, live, offset: query.compare === "previous" ? end - start : secondsOf(query.compare) };
 }
@@ -72,7 +73,7 @@ export function sinceUntil(range, back = 0) {
 }
 
 /** Longer ranges change less and cost more. @param {Range} range */
-export const refreshOf = ({ start, end, live, growing }) => ({ refreshSeconds: live || growing || end > Date.now() / 1000 ? Math.max(10, (end - start) / 240) : 0 });
+export const refreshOf = ({ start, end, live, growing }) => ({ refreshSeconds: live || growing || end > nowMillis() / 1000 ? Math.max(10, (end - start) / 240) : 0 });
 
 /** The period that a reply's figures cover, if a source widened the range. @param {any} reply @returns {Range | undefined} */
 function widenedOf(reply) {

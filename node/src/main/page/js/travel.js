@@ -3,6 +3,7 @@
 import { html, signal, useEffect, useSignals } from "./ui.js";
 import { get } from "./api.js";
 import { readPast } from "./matrix-model.js";
+import { nowMillis } from "./node-clock.js";
 import { setQuery } from "./route.js";
 import { onKeys } from "./keys.js";
 import { Refusal } from "./parts.js";
@@ -35,7 +36,7 @@ function stepsOf(query) {
     const shared = rangeOf(query);
     const step = Math.min(STEP_SECONDS_MAX, Math.max(10, Math.ceil((shared.end - shared.start) / POINTS / 10) * 10));
     const whole = (time) => Math.floor(time / step) * step;
-    range = { key, step, start: whole(shared.start), end: whole(Math.min(shared.end, Date.now() / 1000 - WRITTEN_AFTER_SECONDS)) };
+    range = { key, step, start: whole(shared.start), end: whole(Math.min(shared.end, nowMillis() / 1000 - WRITTEN_AFTER_SECONDS)) };
   }
   return range;
 }
@@ -85,13 +86,13 @@ export function TravelBar({ matrix, query }) {
   }, [key]);
   const move = (steps) => place && setQuery({ at: Math.max(place.start, Math.min(place.end, place.at + steps * place.step)) });
   onKeys({ "[": () => move(-1), "]": () => move(1) });
-  if (!place) return html`<div><button id="travel" onClick=${() => setQuery({ at: Math.floor(Date.now() / 1000) })}>◂ Replay the time range</button></div>`;
+  if (!place) return html`<div><button id="travel" onClick=${() => setQuery({ at: Math.floor(nowMillis() / 1000) })}>◂ Replay the time range</button></div>`;
   return html`<div class="card travel">
     <button aria-label="one step back" title="one step back ( [ )" onClick=${() => move(-1)}>◂</button>
     <input type="range" aria-label="time" min=${place.start} max=${place.end} step=${place.step} value=${place.at}
       aria-valuetext=${clock(place.at * 1000)} onInput=${(event) => setQuery({ at: event.target.value })} />
     <button aria-label="one step forward" title="one step forward ( ] )" onClick=${() => move(1)}>▸</button>
-    <b id="travel-time">${clock(place.at * 1000)}</b> <span class="soft">${span(Date.now() / 1000 - place.at)} ago</span>
+    <b id="travel-time">${clock(place.at * 1000)}</b> <span class="soft">${span(nowMillis() / 1000 - place.at)} ago</span>
     <button id="travel-live" onClick=${() => setQuery({ at: "", start: "", end: "" })}>Live</button>
     <${Told} place=${place} />
   </div>`;

@@ -1,4 +1,5 @@
 // Numbers with their units, times absolute and relative, states in words with a shape: colour never says anything alone.
+import { nowMillis } from "./node-clock.js";
 
 const STATES = {
   LINK_UP: { word: "up", shape: "●", level: "ok" },
@@ -43,7 +44,7 @@ export function duration(seconds) {
 
 function digits(value) {
   const size = Math.abs(value);
-  return value.toFixed(size < 10 ? 2 : size < 100 ? 1 : 0);
+  return value.toFixed(size < 9.995 ? 2 : size < 99.95 ? 1 : 0);
 }
 
 /** A share as a percentage: 0%, 0.3%, 18%. Only none is 0%, and only all is 100%. */
@@ -79,7 +80,7 @@ export function clock(time) {
   const at = new Date(time);
   if (Number.isNaN(at.getTime())) return "unknown";
   const hms = at.toTimeString().slice(0, 8);
-  return at.toDateString() === new Date().toDateString() ? hms : day(at) + " " + hms;
+  return at.toDateString() === new Date(nowMillis()).toDateString() ? hms : day(at) + " " + hms;
 }
 
 /** Puts a node's "since 18:35 UTC" into the browser's zone. The text has no date, so it is taken from when it was first `written`. */
@@ -94,7 +95,7 @@ export function inLocalTime(text, written) {
 export const day = (at) =>
   at.getFullYear() + "-" + String(at.getMonth() + 1).padStart(2, "0") + "-" + String(at.getDate()).padStart(2, "0");
 
-export const ago = (time) => span((Date.now() - new Date(time).getTime()) / 1000) + " ago";
+export const ago = (time) => span((nowMillis() - new Date(time).getTime()) / 1000) + " ago";
 
 const TIERS = {
   1: ["band from gossip", "an estimate: the middle of a band that gossip carries"],

@@ -3,6 +3,7 @@
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
 import { overview } from "../live.js";
+import { nowMillis } from "../node-clock.js";
 import { Card, Empty, Filter, Heading, Refusal, Table, Unreached, number, wrapping } from "../parts.js";
 import { alertTo, href } from "../route.js";
 import { rangeOf, sinceUntil } from "../time-range.js";
@@ -21,7 +22,7 @@ const incidentOf = (past) => ({ ...past, onset: past.firingAt, archived: true, c
 /** The incidents in the range that are too old to be among the recent ones. @param {any[] | undefined} recent @param {import("../time-range.js").Range} range */
 function useOlder(recent, range) {
   const known = new Set((recent ?? []).flatMap((one) => one.alerts.map((/** @type {any} */ alert) => alert.id)));
-  const needed = recent && (range.start < Date.now() / 1000 - RECENT.seconds - 60 || known.size >= RECENT.alerts);
+  const needed = recent && (range.start < nowMillis() / 1000 - RECENT.seconds - 60 || known.size >= RECENT.alerts);
   const { data, failure } = useGet(needed ? "incidents" : null, { ...sinceUntil(range), limit: 1000 });
   /** @type {any[]} */
   const past = data?.incidents ?? [];

@@ -3,6 +3,7 @@
 import { html, useState } from "../ui.js";
 import { AlertLine } from "../alerts.js";
 import { DialogButton } from "../forms.js";
+import { nowMillis } from "../node-clock.js";
 import { Card, Facts, Refusal, Snippet, Table, Tag, When, copyText, number, wrapping } from "../parts.js";
 import { href, nodeTo } from "../route.js";
 import { SilenceList } from "../silences.js";
@@ -36,7 +37,7 @@ const SIGNALS = { self_time: "Own time", transit: "Transit", dependency: "Depend
 /** The URL's range if it has one, otherwise the time around the onset. @param {any} incident @param {import("../views.js").Query} query @returns {Range} */
 function rangeAround({ onset, resolvedAt }, query) {
   if (isFixed(query) || presetOf(query) !== "onset") return rangeOf(query);
-  const now = Math.ceil(Date.now() / 10000) * 10;
+  const now = Math.ceil(nowMillis() / 10000) * 10;
   const began = Math.floor(Date.parse(onset) / 60000) * 60;
   const ended = resolvedAt ? Date.parse(resolvedAt) / 1000 : now;
   const margin = Math.min(MARGIN_SECONDS.max, Math.max(1, Math.floor((ended - began) / MARGIN_SECONDS.min)) * MARGIN_SECONDS.min);
@@ -51,7 +52,7 @@ function rangeAround({ onset, resolvedAt }, query) {
  */
 function chartRange({ onset, resolvedAt }, changes, range, query) {
   const began = Date.parse(onset) / 1000;
-  const ended = (resolvedAt ? Date.parse(resolvedAt) : Date.now()) / 1000;
+  const ended = (resolvedAt ? Date.parse(resolvedAt) : nowMillis()) / 1000;
   const margin = SHORT_MARGIN_SECONDS.find((seconds) => ended - began <= 2 * seconds);
   if (!margin || isFixed(query) || presetOf(query) !== "onset") return range;
   const earlier = changes.map(({ at }) => Date.parse(at) / 1000).filter((time) => time > range.start && time < began);

@@ -1,6 +1,7 @@
 // @ts-check
 // A service's charts in steps of seconds. Service statistics have one point a minute, which is longer than a short incident.
 import { html } from "../ui.js";
+import { nowMillis } from "../node-clock.js";
 import { useRanged } from "../time-range.js";
 import { SeriesCharts, ServiceCharts } from "../tracing/service-charts.js";
 
@@ -22,7 +23,7 @@ function asStatistics({ series, stepSeconds, coverage }, quantiles) {
   for (const { labels, points } of quantiles?.series ?? []) {
     for (const { time, value } of points) Object.assign(rows.get(time) ?? {}, { [`p${Math.round(100 * labels[0].text)}Seconds`]: value });
   }
-  const complete = Date.now() - 1000 * (stepSeconds + EXPORT_DELAY_SECONDS);
+  const complete = nowMillis() - 1000 * (stepSeconds + EXPORT_DELAY_SECONDS);
   // An empty step is no zero while a node's spans are missing.
   return { stepSeconds, coverage, series: [...rows.values()].filter((row) => Date.parse(row.start) <= complete && (row.count || !coverage.missing.length)) };
 }

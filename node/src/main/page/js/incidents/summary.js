@@ -1,6 +1,7 @@
 // @ts-check
 // How incidents are named and listed, on the home page and elsewhere.
 import { html } from "../ui.js";
+import { nowMillis } from "../node-clock.js";
 import { Tag } from "../parts.js";
 import { alertTo } from "../route.js";
 import { Service } from "../tracing/shared.js";
@@ -55,7 +56,7 @@ export const levelOf = (severity) => (severity === "critical" ? "bad" : severity
 export const Severity = ({ severity }) => html`<${Tag} level=${levelOf(severity)}>${severity}<//>`;
 
 /** @param {{onset: string, resolvedAt?: string}} incident */
-export const lasted = ({ onset, resolvedAt }) => span(((resolvedAt ? Date.parse(resolvedAt) : Date.now()) - Date.parse(onset)) / 1000);
+export const lasted = ({ onset, resolvedAt }) => span(((resolvedAt ? Date.parse(resolvedAt) : nowMillis()) - Date.parse(onset)) / 1000);
 
 /**
  * The one line that says how the mesh is. It is green only if all servers are known to be measured.

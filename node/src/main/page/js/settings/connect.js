@@ -5,6 +5,7 @@ import { post, useGet } from "../api.js";
 import { Checkbox, Input } from "../forms.js";
 import { status } from "../live.js";
 import { may } from "../login.js";
+import { nowMillis } from "../node-clock.js";
 import { Card, Heading, Refusal, Snippet } from "../parts.js";
 import { href } from "../route.js";
 import { clock } from "../words.js";
@@ -49,7 +50,7 @@ function Confirmation({ service }) {
   const trace = arrived ?? search.data?.traces[0];
   if (trace && !arrived) setArrived(trace);
   if (trace) return html`<p class="confirmed">✓ Traces of ${service} are arriving. <a href=${href("trace", [trace.traceId])}>Open the latest</a></p>`;
-  const refused = (ingest.data?.refusedSenders ?? []).filter((/** @type {any} */ one) => Date.now() - Date.parse(one.last) < RECENT_SECONDS * 1000).slice(0, SENDERS_MAX);
+  const refused = (ingest.data?.refusedSenders ?? []).filter((/** @type {any} */ one) => nowMillis() - Date.parse(one.last) < RECENT_SECONDS * 1000).slice(0, SENDERS_MAX);
   return html`<p class="soft wrap">Waiting for a trace of ${service}. This page updates by itself.</p><${Refusal} failure=${search.failure} />
     ${refused.map((/** @type {any} */ one) => html`<p class="refused">This host refused ${one.sender} at ${clock(one.last)}: ${one.message}</p>`)}
     ${ingest.data?.problems.map((/** @type {string} */ problem) => html`<p class="partial">◐ ${problem}</p>`)}`;

@@ -2,6 +2,7 @@
 // How many logs match over time, and what they say, grouped by pattern.
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
+import { nowMillis } from "../node-clock.js";
 import { Card, Empty, Table, number, optional, wrapping } from "../parts.js";
 import { href, setQuery } from "../route.js";
 import { TimeChart } from "../time-chart.js";
@@ -16,10 +17,10 @@ const EARLIER = { 3600: "hour", 21600: "6 hours", 86400: "day", 604800: "week" }
 export function LogVolume({ summary, earlier, range }) {
   const step = summary.stepSeconds;
   // An open range reaches into the future, for hosts whose clocks run fast.
-  const begun = summary.volume.filter((/** @type {any} */ row) => Date.parse(row.start) < Math.min(Date.now(), range.end * 1000));
+  const begun = summary.volume.filter((/** @type {any} */ row) => Date.parse(row.start) < Math.min(nowMillis(), range.end * 1000));
   // The unfinished step would look like a drop, so it is drawn only once it has caught up.
   const [before, last] = begun.slice(-2);
-  const rows = last && Date.parse(last.start) + step * 1000 > Date.now() && Number(last.records) < Number(before.records) ? begun.slice(0, -1) : begun;
+  const rows = last && Date.parse(last.start) + step * 1000 > nowMillis() && Number(last.records) < Number(before.records) ? begun.slice(0, -1) : begun;
   const line = (/** @type {string} */ label, /** @type {string} */ field, /** @type {string} */ colour) => ({ label, colour, fill: true, value: (/** @type {any} */ row) => Number(row[field]) });
   return html`<${Card} id="log-volume"><${TimeChart} title=${`Records per ${step === 60 ? "minute" : span(step)}; ${whole(Number(summary.records))} in all${earlier ? ", was " + whole(earlier.records) : ""}`}
     range=${range} step=${step} rows=${rows} earlier=${earlier?.volume} format=${compact} height=${110}

@@ -2,6 +2,7 @@
 // Explore: a TraceQL query or the builder, a heat map of the whole range, what sets a selection apart, and the matching traces.
 import { html, useMemo, useState } from "../ui.js";
 import { useGet } from "../api.js";
+import { nowMillis } from "../node-clock.js";
 import { Card, Empty, Heading, Refusal, Table, number, optional, wrapping } from "../parts.js";
 import { go, href, setQuery } from "../route.js";
 import { Term } from "../terms.js";
@@ -133,7 +134,7 @@ function Series({ reply: { series, stepSeconds, unit }, earlier, range }) {
 /** @param {{matches: any[], query: Query, filtered: boolean}} props */
 function Results({ matches, query, filtered }) {
   const [picked, setPicked] = useState([]);
-  const readAt = useMemo(() => Date.now(), [matches[0]]);
+  const readAt = useMemo(() => nowMillis(), [matches[0]]);
   const longest = Math.max(1e-9, ...matches.map(({ summary }) => summary.durationSeconds));
   const toggle = (/** @type {string} */ id) => setPicked(picked.includes(id) ? picked.filter((/** @type {string} */ other) => other !== id) : [...picked, id].slice(-2));
   const rows = matches.map(({ summary: trace, spanSets }) => {

@@ -1,6 +1,7 @@
 // @ts-check
 // A service's requests, errors and latency over time.
 import { html } from "../ui.js";
+import { nowMillis } from "../node-clock.js";
 import { Refusal } from "../parts.js";
 import { TimeChart, secondsAt } from "../time-chart.js";
 import { useRanged } from "../time-range.js";
@@ -18,7 +19,7 @@ function withIdleSteps({ series, stepSeconds, coverage }, end) {
   const idle = [];
   // Packets come with their idle steps, and a step that is absent was not measured.
   if (coverage.missing.length || series[0]?.measuredBy) return series;
-  for (let time = Math.min(...known); time + stepSeconds <= Math.min(end, Date.now() / 1000 - EXPORT_DELAY_SECONDS); time += stepSeconds) {
+  for (let time = Math.min(...known); time + stepSeconds <= Math.min(end, nowMillis() / 1000 - EXPORT_DELAY_SECONDS); time += stepSeconds) {
     if (!known.has(time)) idle.push({ start: new Date(time * 1000).toISOString(), perSecond: 0, errors: 0 });
   }
   return [...series, ...idle];

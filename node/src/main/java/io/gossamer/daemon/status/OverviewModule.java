@@ -1,5 +1,6 @@
 package io.gossamer.daemon.status;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.module.NodeContext;
@@ -21,6 +22,7 @@ import io.gossamer.proto.StatusReply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Serves the home page's overview, and names the worst incident in {@code status}, from the same list. */
@@ -33,6 +35,7 @@ public final class OverviewModule implements NodeModule {
 
     private record Links(LinkTotals totals, List<LinkStatus> worst) {}
 
+    private final LongSupplier wallMillis;
     private final StatusModule status;
     private final ReplicationModule replication;
     private final SlowValue<Links> links;
@@ -49,6 +52,7 @@ public final class OverviewModule implements NodeModule {
             TargetsModule targets,
             AlertingModule alerting,
             DiagnosisModule diagnosis) {
+        this.wallMillis = context.clock()::wallMillis;
         this.status = status;
         this.replication = replication;
         this.links = new SlowValue<>(
@@ -92,6 +96,7 @@ public final class OverviewModule implements NodeModule {
                 .toBuilder()
                 .setCountingLinks(counted.isEmpty())
                 .setCatchingUp(catchingUp)
+                .setNow(Timestamps.fromMillis(wallMillis.getAsLong()))
                 .build();
     }
 
