@@ -107,6 +107,22 @@ class IncidentEditsIT extends TwoBrowsers {
     }
 
     @Test
+    void simultaneousAcknowledgementsKeepEveryComment() {
+        setFault("Crowded", 1, 1);
+        incident("Crowded");
+        ann.waitInPage("""
+                const [alertId, done] = arguments;
+                Promise.all(["a", "b", "c", "d"].map((by) => fetch("api/v1/acknowledge", { method: "POST",
+                  headers: { "content-type": "application/json" }, body: JSON.stringify({ alertId, by, comment: "seen by " + by }) }))).then(() => done());
+                """, firing("CrowdedCause").getFirst().get("id").getAsString());
+        JsonObject alert = firing("CrowdedCause").getFirst();
+        setFault("Crowded", 0, 0);
+
+        assertThat(list(alert, "notes")).hasSize(3);
+        assertThat(alert.toString()).contains("seen by a", "seen by b", "seen by c", "seen by d");
+    }
+
+    @Test
     void aNoteWhoseReplyWasLostIsKeptOnce() {
         show(bob, incident("Open"));
         write(bob, "#add-note", "Bob", "text", "rolled back");
@@ -215,6 +231,53 @@ class IncidentEditsIT extends TwoBrowsers {
         show(ann, "#/incident/" + id);
         ann.await(".uplot canvas");
         assertThat(ann.text("main")).contains("Failed probes").doesNotContain("no target is named");
+    }
+
+    @Test
+    void whatDifferedIsInTheBrowsersZoneLikeTheTimeline() {
+        bob.timeZone("Asia/Kolkata");
+        bob.script("""
+                const send = window.fetch;
+                const lines = ["23:59:10 UTC: redis was upgraded", "db is down, since 2019-12-30 10:00 UTC", 'shop logs "late since 10:00:00 UTC"'];
+                window.fetch = async (url, options) => !String(url).includes("briefing") ? send(url, options) : Response.json({
+                  start: "2020-01-01T23:59:00Z", end: "2020-01-02T00:01:00Z", lines: lines.map((text) => ({ kind: "changed", text })), unseen: [] });
+                """);
+        try {
+            show(bob, incident("Open"));
+            bob.awaitText("#briefing", "redis was upgraded");
+            assertThat(bob.text("#briefing"))
+                    .contains(
+                            "from 2020-01-02 05:29:00 to 2020-01-02 05:31:00",
+                            "2020-01-02 05:29:10: redis",
+                            "since 2019-12-30 15:30",
+                            "late since 10:00:00 UTC");
+        } finally {
+            bob.open("#/");
+        }
+    }
+
+    @Test
+    void anEventOfARoundTripHasADoubleArrowInEveryTimeline() {
+        String rule =
+                "groups: [{name: Link, interval: 1s, rules: [{alert: SlowLink, expr: vector(%d) > 0, labels: {from: n6, to: n1}}]}]";
+        post("apply-config", Map.of("document", rule.formatted(1)));
+        Await.until("its alert", 120, () -> !firing("SlowLink").isEmpty());
+        bob.script("""
+                const send = window.fetch, at = new Date().toISOString();
+                const entries = ["link.degraded", "analysis.change"].map((kind) => ({ reporters: ["n1"], event: { kind, at, subject: "n1 → n6", text: "RTT rose", labels: {} } }));
+                window.fetch = async (url, options) => String(url).includes("/timeline") ? Response.json({ entries, unreached: [] }) : send(url, options);
+                """);
+        try {
+            show(bob, "#/incident/" + firing("SlowLink").getFirst().get("id").getAsString());
+            bob.awaitText("#incident-timeline", "is degraded");
+            assertThat(bob.text("#incident-timeline")).contains("n1 ⇄ n6 is degraded");
+            show(bob, "#/timeline");
+            bob.awaitText("main", "RTT rose");
+            assertThat(bob.text("main")).contains("n1 ⇄ n6 change").doesNotContain("n1 → n6");
+        } finally {
+            post("apply-config", Map.of("document", rule.formatted(0)));
+            bob.open("#/");
+        }
     }
 
     @Test

@@ -214,6 +214,14 @@ class PatternsIT {
     }
 
     @Test
+    void aDurationHasThreeDigitsAlsoWhenItIsRoundedUp() {
+        assertThat(
+                        browser.waitInPage(
+                                "import('./js/words.js').then(({ duration }) => arguments[0]([0.009999, 0.09999].map(duration)))"))
+                .isEqualTo(List.of("10.0 ms", "100 ms"));
+    }
+
+    @Test
     void ofLinksWithNothingInCommonTheWorstThreeAreNamed() {
         assertThat(sentences(down("n1", "n2"), down("n2", "n3"), down("n4", "n5"), down("n6", "n4"), down("n3", "n6")))
                 .hasSize(4)

@@ -224,6 +224,80 @@ final class ReadingIT {
     }
 
     @Test
+    void aWrongClockInTheBrowserDoesNotMoveTheRange() {
+        browser.script("window.trueNow = Date.now; Date.now = () => trueNow() - 3 * 3600000");
+        try {
+            browser.go("#/alerts");
+            browser.awaitText("main h1", "Alerts");
+            browser.click("#time-range button");
+            expect(
+                    "Math.abs(Date.parse(document.querySelector('#time-range [name=to]').value) - trueNow()) < 600000",
+                    true);
+        } finally {
+            browser.open("#/");
+        }
+    }
+
+    @Test
+    void aFixedRangeIsReadAgainOnceTheNodeResponds() {
+        browser.script("replies.services = () => { throw new TypeError('Failed to fetch'); }");
+        browser.go("#/service/shop?start=%d&end=%d".formatted(known.outageStart, known.outageEnd));
+        expectText("main", "this node is not responding");
+        browser.script("delete replies.services");
+        expectText("main", "Requests and errors per second");
+    }
+
+    @Test
+    void whatIsFilteredOutOrSilencedIsNotSaidToBeAbsent() {
+        browser.go("#/services?environment=gone");
+        expectText(".empty", "No matching requests");
+
+        browser.script("""
+                replies.alerts = () => ({ alerts: [{ id: "a", rule: "target_down", state: "FIRING", severity: "critical", subject: "shop", summary: "",
+                  pendingAt: new Date().toISOString(), labels: {}, silenced: true }] });
+                """);
+        browser.go("#/alerts");
+        expectText("main", "0 firing, 0 pending, 1 silenced");
+    }
+
+    @Test
+    void anAttributeMayHaveASpaceInItsName() {
+        browser.script("replies.traceql = (real, { q }) => ((window.asked = q), real)");
+        for (String key : List.of("order id", "\"order id\"")) {
+            browser.script("window.asked = ''");
+            browser.go("#/explore?attributes=" + key + "%3Dx" + key.length());
+            expect("asked.split(' |')[0]", "{ .\"order id\" = \"x" + key.length() + "\" }");
+        }
+    }
+
+    /** The whole period is never read here, as if that took minutes. */
+    @Test
+    void anInvalidChoiceOfHostsIsRefusedAndNotDownloaded() {
+        browser.script("""
+                window.downloads = [];
+                const record = (link) => downloads.push(new URL(link.href).searchParams.get("from"));
+                HTMLAnchorElement.prototype.click = function () { record(this); };
+                addEventListener("click", (event) => event.target.matches("a[download]") && !event.defaultPrevented && (event.preventDefault(), record(event.target)));
+                const send = window.fetch;
+                window.fetch = (url, options) => (String(url).includes("aggregate?since=604800s") ? new Promise(() => {}) : send(url, options));
+                """);
+        try {
+            browser.go("#/reports?range=7d");
+            browser.fill("main [name=from]", "zoen=eu");
+            browser.click("a[href*='zoen'][href*='format=pdf']");
+            assertThat(browser.script("return downloads.join()")).isEqualTo("");
+            expectText(".refused", "zoen");
+
+            browser.fill("main [name=from]", "zone=eu");
+            browser.click("a[href*='zone%3Deu'][aria-label='Links as CSV']");
+            expect("downloads.join()", "zone=eu");
+            assertThat(browser.has(".refused")).isFalse();
+        } finally {
+            browser.open("#/");
+        }
+    }
+
+    @Test
     void aSingleArrowMeansTheWayThatPacketsGo() throws IOException {
         browser.script(SLOW_WAY_BACK);
         browser.go("#/network?metric=delay");
