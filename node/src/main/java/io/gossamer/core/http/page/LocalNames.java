@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class LocalNames extends NodeTraversal.AbstractPostOrderCallback {
     private static final String LETTERS = "etnrsaiolcudphmfgbvywkxjqzETNRSAIOLCUDPHMFGBVYWKXJQZ";
 
-    private final Map<Node, Integer> numbers = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, Integer> numbers = new IdentityHashMap<>();
     private final Set<String> kept = new HashSet<>();
 
     private LocalNames() {}
