@@ -276,7 +276,7 @@ final class ReadingIT {
         browser.script("""
                 window.downloads = [];
                 const record = (link) => downloads.push(new URL(link.href).searchParams.get("from"));
-                HTMLAnchorElement.prototype.click = function () { record(this); };
+                HTMLAnchorElement.prototype.click = function () { this.isConnected ? HTMLElement.prototype.click.call(this) : record(this); };
                 addEventListener("click", (event) => event.target.matches("a[download]") && !event.defaultPrevented && (event.preventDefault(), record(event.target)));
                 const send = window.fetch;
                 window.fetch = (url, options) => (String(url).includes("aggregate?since=604800s") ? new Promise(() => {}) : send(url, options));
