@@ -27,7 +27,8 @@ class PatternsIT {
     private static final String SENTENCES = """
             const [links, done] = arguments;
             const find = (name) => import("./js/" + name);
-            Promise.all([find("matrix-model.js"), find("patterns.js")]).then(([model, patterns]) => {
+            // The build merges patterns.js into the view that uses it.
+            Promise.all([find("matrix-model.js"), find("network.js")]).then(([model, patterns]) => {
               const names = ["n1", "n2", "n3", "n4", "n5", "n6"];
               const pairs = names.flatMap((_, from) => names.flatMap((_, to) => (from === to ? [] : [[from, to]])));
               const told = new Map(links.map(([from, to, state, values]) => [from + ">" + to, { state, ...values }]));
@@ -210,6 +211,14 @@ class PatternsIT {
                 """);
         assertThat(texts)
                 .isEqualTo(List.of("0%", "<0.1%", "99.9%", "100%", "slow since 2020-01-01 18:58; affects shop."));
+    }
+
+    @Test
+    void aDurationHasThreeDigitsAlsoWhenItIsRoundedUp() {
+        assertThat(
+                        browser.waitInPage(
+                                "import('./js/words.js').then(({ duration }) => arguments[0]([0.009999, 0.09999].map(duration)))"))
+                .isEqualTo(List.of("10.0 ms", "100 ms"));
     }
 
     @Test
