@@ -14,6 +14,7 @@ import { routesTo } from "./route-list.js";
 /** The fields that are shown first; `url` for the other types. */
 const MAIN_FIELDS = {
   email: ["smtp", "from", "to", "username", "password"], sms: ["to", "from", "account_sid", "auth_token"], telegram: ["bot_token", "chat_id"],
+  pushover: ["token", "user_key"], gotify: ["url", "token"],
   pagerduty: ["routing_key"], nagios: ["server", "password"], zabbix: ["server"], heartbeat: ["url", "interval"], plugin: ["plugin", "options"], discard: [],
 };
 const MAPPINGS = ["headers", "options", "rate_limit"];

@@ -10,22 +10,12 @@ import picocli.CommandLine.Help.Column;
 import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Renders the commands of {@code gossamer --help}: the everyday ones, then the nouns, then whatever neither covers. */
+/** Renders the commands of {@code gossamer --help}: the everyday ones, those for setting up, the nouns, then whatever neither covers. */
 final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
     private static final int NAME_WIDTH = 13;
     private static final List<String> EVERYDAY = List.of(
-            "status",
-            "diagnose",
-            "alerts",
-            "nodes",
-            "links",
-            "services",
-            "traces",
-            "logs",
-            "targets",
-            "init",
-            "invite",
-            "connect");
+            "status", "alerts", "diagnose", "changes", "programs", "host", "logs", "services", "traces", "targets", "jobs", "nodes");
+    private static final List<String> SETUP = List.of("init", "invite", "receivers", "connect");
 
     private GroupedCommandList() {}
 
@@ -38,13 +28,8 @@ final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
     @Override
     public String render(Help help) {
         Set<String> shown = new HashSet<>();
-        TextTable everyday = table(help);
-        for (String name : EVERYDAY) {
-            CommandLine command =
-                    Objects.requireNonNull(help.commandSpec().subcommands().get(name), name);
-            everyday.addRowValues(name, firstSentence(command));
-            shown.add(command.getCommandName());
-        }
+        TextTable everyday = listed(help, EVERYDAY, shown);
+        TextTable setup = listed(help, SETUP, shown);
         TextTable nouns = table(help);
         for (CommandNoun noun : CommandNoun.values()) {
             nouns.addRowValues(noun.word(), String.join(", ", noun.commands().keySet()));
@@ -61,10 +46,22 @@ final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
         }
         return heading(help, "Everyday commands")
                 + everyday
+ + heading(help, "Setting up") + setup
                 + heading(help, "Groups, as in `gossamer nodes drain`")
                 + nouns
                 + heading(help, "Other commands")
                 + others;
+    }
+
+    private static TextTable listed(Help help, List<String> names, Set<String> shown) {
+        TextTable table = table(help);
+        for (String name : names) {
+            CommandLine command =
+                    Objects.requireNonNull(help.commandSpec().subcommands().get(name), name);
+            table.addRowValues(name, firstSentence(command));
+            shown.add(command.getCommandName());
+        }
+        return table;
     }
 
     private static String firstSentence(CommandLine command) {

@@ -26,7 +26,13 @@ class HelpTest {
                 .containsSubsequence(
                         "Everyday commands:",
                         "  status ",
-                        "  targets ",
+                        "  alerts ",
+"  programs ",
+"  targets ",
+"  jobs ",
+"Setting up:",
+"  init ",
+"  receivers ",
                         "Groups",
                         "  nodes ",
                         "drain",
@@ -36,7 +42,7 @@ class HelpTest {
                         "  agent ");
         assertThat(terminal.out()
                         .split("Everyday commands:")[1]
-                        .split("Groups")[0]
+                        .split("Setting up")[0]
                         .lines()
                         .filter(line -> line.matches("  \\w.*")))
                 .hasSize(12);

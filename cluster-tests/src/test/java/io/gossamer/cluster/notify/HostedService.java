@@ -62,6 +62,27 @@ enum HostedService {
             text(json(request), "text", 4_096);
         }
     },
+    PUSHOVER("type: pushover, token: " + "a".repeat(30) + ", user_key: " + "u".repeat(30)) {
+        @Override
+        void check(Received request) {
+            assertThat(request.uri()).hasPath("/1/messages.json");
+            oneOf(json(request), "token", "a".repeat(30));
+            oneOf(json(request), "user", "u".repeat(30));
+            oneOf(json(request), "priority", "-2", "-1", "0", "1");
+            text(json(request), "title", 250);
+            text(json(request), "message", 1_024);
+            text(json(request), "url", 512);
+        }
+    },
+    GOTIFY("type: gotify, token: A.b-c_d") {
+        @Override
+        void check(Received request) {
+            assertThat(request.uri()).hasPath("/message");
+            assertThat(request.headers().getFirst("X-Gotify-Key")).isEqualTo("A.b-c_d");
+            assertThat(json(request).getAsJsonPrimitive("priority").isNumber()).isTrue();
+            text(json(request), "message", 4_000);
+        }
+    },
     PAGERDUTY("type: pagerduty, routing_key: " + "k".repeat(32)) {
         @Override
         void check(Received request) {

@@ -1,5 +1,6 @@
 package io.gossamer.cluster.notify;
 
+import io.gossamer.notify.template.MessageModel;
 import static io.gossamer.cluster.notify.ConfiguredReceiver.DELIVERED;
 import static io.gossamer.cluster.notify.ConfiguredReceiver.alert;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -72,6 +73,54 @@ class HttpReceiversTest {
                         "https://mesh.example.org/#/incident/" + Digest.of("db1"));
         assertThat(bodies.get(1)).containsIgnoringCase("resolve");
         assertThat(bodies.get(2)).contains("FIRING:1000");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            value = {
+                "ntfy; 5 3 2 2 3",
+                "ntfy, priorities: {warning: 4, resolved: 1}; 5 4 2 1 4",
+                "pushover, token: t, user_key: u; 1 0 -1 -1 0",
+                "gotify, token: t; 8 5 2 1 5"
+            })
+    void aPhoneGetsAPriorityBySeverityAndAQuietResolution(String type, String priorities) throws Exception {
+        try (Notifier notifier = ConfiguredReceiver.of("type: " + type + ", url: '" + sink.url() + "/topic'")) {
+            for (String severity : List.of("critical", "warning", "info")) {
+                notifier.send(alert("firing", "db1").toBuilder().setSeverity(severity).build()).join();
+            }
+            notifier.send(alert("resolved", "db1")).join();
+            notifier.send(alert("resolved", "db1").toBuilder().setLapsed(true).build()).join();
+        }
+        assertThat(sink.accepted("/"))
+                .extracting(request -> request.json().get("priority").toString())
+                .containsExactly(priorities.split(" "));
+        assertThat(sink.accepted("/").get(0).json().get("message").getAsString())
+                .doesNotContain(MessageModel.headline(alert("firing", "db1")));
+    }
+
+    @Test
+    void anEmergencyAtPushoverSaysHowLongToRepeat() throws Exception {
+        ConfiguredReceiver.send("type: pushover, token: t, user_key: u, priorities: {critical: 2}, url: '" + sink.url() + "'");
+
+        assertThat(sink.accepted("/").get(0).body()).contains("\"priority\":2", "\"retry\":60", "\"expire\":3600");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = ';',
+            quoteCharacter = '`',
+            value = {
+                "ntfy, url: 'http://127.0.0.1'; must end in a topic",
+                "ntfy, url: 'http://127.0.0.1/s3cret.topic'; must end in a topic",
+                "ntfy, url: 'http://127.0.0.1/a', priorities: {critical: 6}; 1 to 5",
+                "pushover, token: s3cret; user_key",
+                "gotify, url: 'http://127.0.0.1', token: 's3cret key'; token"
+            })
+    void aPhoneWithWrongSettingsIsRefusedWithoutItsSecrets(String type, String problem) {
+        assertThatThrownBy(() -> ConfiguredReceiver.of("type: " + type))
+                .hasMessageContaining(problem)
+                .hasMessageNotContaining("s3cret");
     }
 
     @Test

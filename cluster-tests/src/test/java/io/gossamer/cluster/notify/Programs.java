@@ -54,6 +54,13 @@ final class Programs implements BeforeEachCallback, AfterEachCallback {
                 PosixFilePermissions.fromString("rw-rw-rw-"));
     }
 
+    /** Copies a program from PATH to the directory, because CI's tools may lie where only root can enter. */
+    String copyOf(String program) throws IOException {
+        Command.Outcome found = Command.run(System.getenv(), SECONDS_MAX, List.of("sh", "-c", "command -v " + program));
+        Needs.that(found.code() == 0, program + " is installed");
+        return Files.copy(Path.of(found.text().strip()), path(program)).toString();
+    }
+
     /** Starts a server and waits for its port. */
     void serve(int port, String... words) throws IOException {
         Process process = Children.ofOurs(new ProcessBuilder(command(words))

@@ -1,5 +1,13 @@
 package io.gossamer.cluster.notify;
 
+import io.gossamer.proto.AlertNotification;
+import io.gossamer.notify.Notifier;
+import io.gossamer.notify.Message;
+import java.util.stream.IntStream;
+import java.util.List;
+import io.gossamer.cluster.Command;
+import io.gossamer.cluster.ClusterTest;
+import com.google.gson.JsonObject;
 import static io.gossamer.cluster.notify.NotifyingNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -81,6 +89,65 @@ class ReceiverProgramsIT {
                     .as("Kannel encodes the same text to the same bytes")
                     .isEqualTo(smsc.text("15555550101"));
         }
+    }
+
+    @Test
+    void ntfyGetsWhatInitWasToldOnATerminal() throws Exception {
+        String ntfy = programs.copyOf("ntfy");
+        programs.write("ntfy.yml", """
+                listen-http: 127.0.0.1:%d
+                cache-file: $DIR/cache.db
+                auth-file: $DIR/users.db
+                auth-default-access: deny-all
+                auth-access: ["*:open-topic:rw"]
+                """.formatted(port));
+        programs.serve(port, ntfy, "serve", "--config", "$DIR/ntfy.yml");
+        String server = "http://127.0.0.1:" + port;
+        Path file = programs.path("gossamer.yaml");
+        String init = ClusterTest.launcher() + " init --set network.advertise=127.0.0.1 --config " + file;
+        Path answers = programs.write("answers", "pigeon\nntfy\n" + server + "\nntfy\n" + server + "/open-topic\n");
+
+        assertThat(sh("script -qec '" + init + "' /dev/null <" + answers))
+                .containsSubsequence("Where should alerts go?", "none of these", "must end in a topic", "Added the receiver");
+        assertThat(sh(init)).contains("Nothing changed");
+        assertThat(sh(init + "-2")).doesNotContain("Where should");
+
+        NODE.configure(Files.readAllLines(file).stream()
+                .filter(line -> line.startsWith("  receivers:"))
+                .findFirst()
+                .orElseThrow()
+                .replace("}]", "}, {name: closed, type: ntfy, alerts: false, url: '" + server + "/closed-topic'}]"));
+        Callable<List<JsonObject>> messages = () -> programs.run("/usr/bin/curl", "-sS", server + "/open-topic/json?poll=1")
+                .lines()
+                .map(line -> JsonParser.parseString(line).getAsJsonObject())
+                .toList();
+        NODE.fire("база");
+        eventually(() -> assertThat(messages.call()).hasSize(1));
+        NODE.fire();
+        eventually(() -> assertThat(messages.call()).hasSize(2));
+        NODE.cli(0, "receivers", "test", "ntfy");
+        try (Notifier direct = ConfiguredReceiver.of("type: ntfy, url: '" + server + "/open-topic'")) {
+            List<AlertNotification> many = IntStream.range(0, 100)
+                    .mapToObj(i -> ConfiguredReceiver.alert("firing", "東\"".repeat(100) + i))
+                    .toList();
+            assertThat(direct.sendGroup(Message.of(many.getFirst()).about(many)).join())
+                    .isEqualTo(ConfiguredReceiver.DELIVERED);
+        }
+        eventually(() -> assertThat(messages.call()).hasSize(4));
+
+        List<JsonObject> all = messages.call();
+        System.out.println(all.subList(0, 3));
+        assertThat(all).extracting(message -> message.get("priority").getAsInt()).containsExactly(5, 2, 3, 5);
+        assertThat(all).noneMatch(message -> message.has("attachment"));
+        assertThat(all.getFirst().get("title").getAsString()).contains("база");
+        assertThat(all.getFirst().get("click").getAsString()).contains("/#/incident/");
+        assertThat(NODE.cli(1, "receivers", "test", "closed")).contains("HTTP 403").doesNotContain("closed-topic");
+    }
+
+    private static String sh(String script) throws IOException {
+        Command.Outcome outcome = Command.run(System.getenv(), Programs.SECONDS_MAX, List.of("sh", "-c", script));
+        assertThat(outcome.code()).as(outcome.text()).isZero();
+        return outcome.text();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.gossamer.alerting.config;
 
+import io.gossamer.notify.web.PushNotifier;
 import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.RawValue;
@@ -38,6 +39,9 @@ public final class ReceiverSchema implements ValueType<ReceiverSettings> {
             ChatNotifier.TEAMS,
             ChatNotifier.DISCORD,
             ChatNotifier.TELEGRAM,
+            PushNotifier.NTFY,
+            PushNotifier.PUSHOVER,
+            PushNotifier.GOTIFY,
             PagerDutyNotifier.TYPE,
             AlertmanagerNotifier.TYPE,
             GroupWebhookNotifier.TYPE,

@@ -106,4 +106,10 @@ public final class ConnectionOptions {
     public MeshClient connect(Terminal terminal) {
         return MeshClient.to(endpoint(terminal), timeout(), credentials(terminal));
     }
+
+    /** The daemon on this host that uses {@code config}, whatever other one the environment names. */
+    public static MeshClient toLocalDaemon(Terminal terminal, Path config) {
+        return new ConnectionOptions()
+                .connect(new Terminal(terminal.out(), terminal.err(), Map.of("GOSSAMER_CONFIG", config.toString()), false, terminal.now()));
+    }
 }

@@ -45,6 +45,10 @@ record ReceiverConverter(Fields global, Conversion out) {
                         .move(source, "chat_id", "chat_id")
                         .move(source, "message_thread_id", "message_thread_id")
                         .move(source, "api_url", "url");
+            case "pushover" ->
+                receiver.move(source, "token", "token")
+                        .move(source, "user_key", "user_key")
+                        .move(source, "device", "device");
             case "webhook" -> {
                 receiver.move(source, "url", "url");
                 out.notes.add("The webhook " + name
@@ -100,7 +104,7 @@ record ReceiverConverter(Fields global, Conversion out) {
     static Fields withoutFiles(Fields receiver) {
         Fields checked = receiver.copy();
         checked.take("ca_file");
-        for (String field : List.of("url", "password", "bearer_token", "routing_key", "bot_token")) {
+        for (String field : List.of("url", "password", "bearer_token", "routing_key", "bot_token", "token", "user_key")) {
             checked.take(field + "_file")
                     .ifPresent(file -> checked.put(
                             field,

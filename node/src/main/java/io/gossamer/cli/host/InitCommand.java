@@ -40,6 +40,7 @@ import picocli.CommandLine.Option;
             "Write a secure configuration, and print the command to run on other hosts.",
             "The file is --config, $GOSSAMER_CONFIG or ~/.config/gossamer/gossamer.yaml.",
             "As root with the package installed, it is the service's /etc/gossamer/gossamer.yaml.",
+            "On a terminal, the first host of a mesh ends by asking where alerts should go.",
             "",
             "Example:",
             "  gossamer init --zone eu/fra && gossamer agent",
@@ -147,10 +148,7 @@ public final class InitCommand extends Verb {
             SystemService.install();
         }
         Optional<UserPrincipal> owner = forService ? Optional.of(SystemService.user()) : Optional.empty();
-        SecretFile.write(
-                file,
-                "# Written by `gossamer init`. Contains the mesh secret: keep it private.\n# `gossamer config dump` lists all settings.\n"
-                        + yaml(values));
+        write(file, values);
         if (values.containsKey("node.data_dir") || values.containsKey("node.name")) {
             new SecuredMarker(file).write();
         }
@@ -196,7 +194,30 @@ public final class InitCommand extends Verb {
                     + (settings.file == null ? "" : " --config " + Escape.shell(file.toString())));
         }
         invite.ifPresent(lines -> printNextSteps(lines, forService, config));
+        boolean asks = settings.join.isEmpty()
+                && !exists
+                && values.keySet().stream().noneMatch(key -> key.startsWith("alerting."));
+        Optional<FirstReceiver> receiver = asks ? FirstReceiver.ask(terminal()) : Optional.empty();
+        if (receiver.isPresent() && started) {
+            receiver.get().applyAndTest(terminal());
+        } else if (receiver.isPresent()) {
+            values.put(FirstReceiver.KEY, receiver.get().list());
+            write(file, values);
+            if (owner.isPresent()) {
+                SystemService.grantConfig(owner.get());
+            }
+            out.println("Added the receiver to " + file + ". Once the node runs, test it and share it with other hosts:"
+                    + "\n  gossamer receivers test " + receiver.get().name()
+                    + "\n  gossamer config show --with-local | gossamer config apply -");
+        }
         return ExitCode.OK;
+    }
+
+    private static void write(Path file, Map<String, String> values) {
+        SecretFile.write(
+                file,
+                "# Written by `gossamer init`. Contains the mesh secret: keep it private.\n# `gossamer config dump` lists all settings.\n"
+                        + yaml(values));
     }
 
     private void offerDockerHelper(PrintStream out) throws IOException, InterruptedException {
@@ -323,9 +344,12 @@ public final class InitCommand extends Verb {
         }
     }
 
+    /** A receiver that an earlier run asked for does not count as another setting. */
     private static boolean holds(Path file, String yaml) {
         try {
-            return Files.readAllLines(file).stream()
+            String text = Files.readString(file);
+            return (yaml.contains("alerting:\n") ? text : text.replaceFirst("(?m)^alerting:\n  receivers: \\[\\{.*\n", ""))
+                    .lines()
                     .filter(line -> !line.matches("\\s*(#.*)?"))
                     .toList()
                     .equals(yaml.lines().toList());

@@ -113,6 +113,8 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
         List<String> address = List.of(
                 "url",
                 "routing_key",
+                "user_key",
+                "device",
                 "to",
                 "channel",
                 "chat_id",
