@@ -1,5 +1,6 @@
 package io.gossamer.metrics;
 
+import io.gossamer.metrics.builtin.ProgramSource;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.ControlView;
@@ -163,6 +164,7 @@ public final class MetricsModule implements NodeModule, ScrapeRegistry {
     public void addSources(
             HostsModule hosts, HistoryStore history, Supplier<ControlView> control, List<Topic<?>> requests) {
         source.add(new HostSource(this::ownLabels, context.clock(), hosts::read));
+        source.add(new ProgramSource(this::ownLabels, context.clock(), hosts::readWithPrograms));
         source.add(new LinkSource(this::ownLabels, context.clock(), history, membership::view, control));
         requests.forEach(topic -> topic.subscribe(any -> self.start()));
     }

@@ -66,7 +66,7 @@ public final class HostQuery<Q extends Message, A extends Message> {
 
     /** The same for a question that may take longer than {@code api.fanout_timeout}. */
     public CompletableFuture<Replies<A>> askAll(Q request, Duration timeout) {
-        return ask(everyNode(), request, (peers, onReply) -> relayed.gather(peers, request, timeout, onReply));
+        return ask(everyNode(), request, timeout);
     }
 
     private List<NodeRef> everyNode() {
@@ -79,6 +79,11 @@ public final class HostQuery<Q extends Message, A extends Message> {
     /** Asks these nodes. One that is known to be down is reported as unreached at once. */
     public CompletableFuture<Replies<A>> ask(List<NodeRef> nodes, Q request) {
         return ask(nodes, request, (peers, onReply) -> relayed.gather(peers, request, onReply));
+    }
+
+    /** The same for a question that may take longer than {@code api.fanout_timeout}. */
+    public CompletableFuture<Replies<A>> ask(List<NodeRef> nodes, Q request, Duration timeout) {
+        return ask(nodes, request, (peers, onReply) -> relayed.gather(peers, request, timeout, onReply));
     }
 
     private CompletableFuture<Replies<A>> ask(List<NodeRef> nodes, Q request, Gathering<A> gathering) {

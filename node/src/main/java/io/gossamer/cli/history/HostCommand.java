@@ -67,7 +67,7 @@ public final class HostCommand extends ReadVerb<HostHistoryReply> {
 
     @Override
     protected Csv csv(HostHistoryReply reply) {
-        return Csv.of(HostSample.getDescriptor(), reply.getSamplesList());
+        return Csv.of(HostSample.getDescriptor(), reply.getSamplesList()).without("programs");
     }
 
     @Override

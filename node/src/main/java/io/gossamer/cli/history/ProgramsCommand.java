@@ -1,5 +1,14 @@
 package io.gossamer.cli.history;
 
+import picocli.CommandLine.Mixin;
+import java.time.Instant;
+import java.time.Duration;
+import io.gossamer.proto.ProgramUsageReply;
+import io.gossamer.proto.ProgramUsageRequest;
+import io.gossamer.proto.HostsGrpc;
+import io.gossamer.cli.exit.CommandException;
+import io.gossamer.cli.command.RangeOptions;
+import com.google.protobuf.Message;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
 import io.gossamer.cli.command.ReadVerb;
@@ -44,12 +53,14 @@ import picocli.CommandLine.Parameters;
             "List the servers on each host, with their state and load.",
             "An established server alerts when it crashes or stops accepting connections.",
             "QUEUE counts connections that wait to be accepted.",
+            "With --since, show what programs used in that range, and which have grown.",
             "Exit code 1: a server is down or failing.",
             "",
-            "Example: gossamer programs db-1 --all"
+            "Example: gossamer programs db-1 --all",
+"Example: gossamer programs db-1 --since 12h"
         },
         subcommands = ProgramsCommand.Forget.class)
-public final class ProgramsCommand extends ReadVerb<ProgramsReply> {
+public final class ProgramsCommand extends ReadVerb<Message> {
     @Parameters(arity = "0..1", paramLabel = "NODE", description = "Default: all nodes.")
     String node = "";
 
@@ -59,8 +70,28 @@ public final class ProgramsCommand extends ReadVerb<ProgramsReply> {
     @Option(names = "--connections", description = "Also show which program connects to which.")
     boolean connections;
 
+    @Mixin
+    RangeOptions range = new RangeOptions();
+
     @Override
-    protected ProgramsReply fetch(MeshClient mesh) {
+    protected Message fetch(MeshClient mesh) {
+        if (range.hasSince() || range.hasUntil()) {
+            if (connections) {
+                throw new CommandException(ExitCode.USAGE, "--connections shows the present; leave out --since and --until");
+            }
+            if (all && node.isEmpty()) {
+                throw new CommandException(ExitCode.USAGE, "all programs are listed for one node at a time; name a node");
+            }
+            Instant now = terminal().now().get();
+            return mesh.call(
+                    HostsGrpc.getProgramUsageMethod(),
+                    ProgramUsageRequest.newBuilder()
+                            .setNode(node)
+                            .setSince(range.since(now))
+                            .setUntil(range.until(now))
+                            .build(),
+                    atLeast(Duration.ofSeconds(30)));
+        }
         return mesh.call(
                 HostWatchGrpc.getProgramsMethod(),
                 ProgramsRequest.newBuilder()
@@ -77,17 +108,27 @@ public final class ProgramsCommand extends ReadVerb<ProgramsReply> {
     }
 
     @Override
-    protected Csv csv(ProgramsReply reply) {
-        return Csv.of(Program.getDescriptor(), programs(reply));
+    protected Csv csv(Message reply) {
+        return reply instanceof ProgramsReply present
+                ? Csv.of(Program.getDescriptor(), programs(present))
+                : ProgramUsagePage.csv((ProgramUsageReply) reply);
     }
 
     @Override
-    protected ExitCode verdict(ProgramsReply reply) {
-        return programs(reply).stream().allMatch(program -> program.getProblem().isEmpty()) ? ExitCode.OK : ExitCode.NO;
+    protected ExitCode verdict(Message reply) {
+        return reply instanceof ProgramsReply present && programs(present).stream().anyMatch(program -> !program.getProblem().isEmpty()) ? ExitCode.NO : ExitCode.OK;
     }
 
     @Override
-    protected void page(ProgramsReply reply, Page page) {
+    protected void page(Message reply, Page page) {
+        if (reply instanceof ProgramsReply present) {
+            printPresent(present, page);
+        } else {
+            ProgramUsagePage.print((ProgramUsageReply) reply, page);
+        }
+    }
+
+    private void printPresent(ProgramsReply reply, Page page) {
         Table table = new Table()
                 .left("NODE", "PROGRAM", "STATE", "PORTS")
                 .right("UP", "CPU", "MEMORY", "FILES", "CLIENTS", "QUEUE", "RESTARTS");

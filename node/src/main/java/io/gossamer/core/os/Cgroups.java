@@ -1,5 +1,6 @@
 package io.gossamer.core.os;
 
+import java.nio.file.InvalidPathException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
@@ -27,6 +28,7 @@ public final class Cgroups {
 
     private final Path proc;
     private final Path mount;
+    private final Path devices;
     /** The group that this process sees as {@code /}; null until it is needed. */
     private volatile @Nullable String namespaceRoot;
 
@@ -40,6 +42,7 @@ public final class Cgroups {
     public Cgroups(Path proc, Path sys) {
         this.proc = proc;
         this.mount = sys.resolve("fs/cgroup");
+        this.devices = sys.resolve("dev/block");
     }
 
     /** Whether a group is {@code ancestor} or lies below it. */
@@ -135,6 +138,64 @@ public final class Cgroups {
                 KernelFiles.number(memory.resolve(version1 ? "memory.usage_in_bytes" : "memory.current"), 0).stream()
                         .map(bytes -> Math.max(0, bytes - reclaimable))
                         .findFirst());
+    }
+
+    /** Bytes from and to disks. */
+    public record Io(long read, long written) {}
+
+    /**
+     * The counters of a group since it was created.
+     *
+     * @param id differs for a group that was created again
+     * @param io absent unless the I/O controller is on for this group
+     */
+    public record Totals(long id, long cpuNanos, Optional<Io> io) {}
+
+    /** Version 2 counts CPU time without any controller, also where it is mounted beside version 1. Empty if the group is gone. */
+    public Optional<Totals> totals(String group) {
+        try {
+            Path directory = unified(group);
+            OptionalLong nanos = KernelFiles.pair(directory.resolve("cpu.stat"), "usage_usec").stream()
+                    .map(micros -> 1000 * micros)
+                    .findFirst();
+            if (nanos.isEmpty()) {
+                directory = directory("cpuacct", group);
+                nanos = KernelFiles.number(directory.resolve("cpuacct.usage"), 0);
+            }
+            return nanos.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            new Totals((Long) Files.getAttribute(directory, "unix:ino"), nanos.getAsLong(), io(group)));
+        } catch (IOException | InvalidPathException gone) {
+            return Optional.empty();
+        }
+    }
+
+    /** A device on top of others, as with LVM or RAID, is left out, because those count the same bytes again. */
+    private Optional<Io> io(String group) {
+        Path file = directory("blkio", group)
+                .resolve(isVersion1("blkio") ? "blkio.throttle.io_service_bytes_recursive" : "io.stat");
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        long read = 0;
+        long written = 0;
+        // Version 1 has "8:0 Read 4096", and version 2 "8:0 rbytes=4096 wbytes=0".
+        for (String line : KernelFiles.lines(file)) {
+            List<String> words = KernelFiles.words(line.replace('=', ' '));
+            int reads = Math.max(words.indexOf("Read"), words.indexOf("rbytes"));
+            int writes = Math.max(words.indexOf("Write"), words.indexOf("wbytes"));
+            if (Math.max(reads, writes) > 0 && !isStacked(words.getFirst())) {
+                read += reads < 0 ? 0 : KernelFiles.number(words, reads + 1, 10).orElse(0);
+                written += writes < 0 ? 0 : KernelFiles.number(words, writes + 1, 10).orElse(0);
+            }
+        }
+        return Optional.of(new Io(read, written));
+    }
+
+    private boolean isStacked(String device) {
+        String[] below = devices.resolve(device + "/slaves").toFile().list();
+        return below != null && below.length > 0;
     }
 
     public boolean exists(String group) {

@@ -55,8 +55,13 @@ final class HostLog {
 
     /** The samples that overlap the range, oldest first. Steps longer than the period merge them. May wait for the disk. */
     List<HostSample> read(TimeRange range, long stepMillis) throws StorageException {
+        return read(range, stepMillis, false);
+    }
+
+    /** @param programs whether the samples keep their programs, which are most of their size */
+    List<HostSample> read(TimeRange range, long stepMillis, boolean programs) throws StorageException {
         TreeMap<Long, HostSample> steps = new TreeMap<>();
-        Consumer<HostSample> add = sample -> addToStep(steps, sample, range, stepMillis);
+        Consumer<HostSample> add = sample -> addToStep(steps, sample, range, stepMillis, programs);
         List<HostSample> inMemory;
         synchronized (recent) {
             inMemory = List.copyOf(recent);
@@ -79,12 +84,12 @@ final class HostLog {
         return List.copyOf(steps.values());
     }
 
-    static void addToStep(Map<Long, HostSample> steps, HostSample sample, TimeRange range, long stepMillis) {
+    static void addToStep(Map<Long, HostSample> steps, HostSample sample, TimeRange range, long stepMillis, boolean programs) {
         long start = HostSamples.startMillis(sample);
         if (range.overlapMillis(start, HostSamples.endMillis(sample)) > 0) {
             long key = stepMillis > PERIOD_MILLIS ? start / stepMillis * stepMillis : start;
-            steps.merge(
-                    key, sample.toBuilder().setStart(Timestamps.fromMillis(key)).build(), HostSamples::merge);
+            HostSample.Builder dated = sample.toBuilder().setStart(Timestamps.fromMillis(key));
+            steps.merge(key, (programs ? dated : dated.clearPrograms()).build(), HostSamples::merge);
         }
     }
 }

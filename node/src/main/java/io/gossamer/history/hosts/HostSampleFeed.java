@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /** Copies this host's samples. The cursor is the start of the last one. */
 public final class HostSampleFeed implements Feed {
     private static final String NAME = "host";
-    private static final long PAGE_MILLIS = Duration.ofHours(6).toMillis();
+    private static final long PAGE_MILLIS = Duration.ofHours(3).toMillis();
 
     /** How far the origin's clock may be ahead of the holder's. */
     private static final long SKEW_MILLIS = Duration.ofHours(1).toMillis();
@@ -48,7 +48,7 @@ public final class HostSampleFeed implements Feed {
         for (long from = last; from < now; from += PAGE_MILLIS) {
             List<HostSample> samples =
                     log
-                            .read(TimeRange.ofMillis(from, Math.min(now, from + PAGE_MILLIS)), HostLog.PERIOD_MILLIS)
+                            .read(TimeRange.ofMillis(from, Math.min(now, from + PAGE_MILLIS)), HostLog.PERIOD_MILLIS, true)
                             .stream()
                             .filter(sample -> HostSamples.startMillis(sample) > last)
                             .toList();
@@ -67,9 +67,13 @@ public final class HostSampleFeed implements Feed {
 
     /** The copied samples that overlap the range, oldest first, merged into steps if those are longer than 10 s. */
     public static List<HostSample> samples(Copy copy, TimeRange range, long stepMillis) throws StorageException {
+        return samples(copy, range, stepMillis, false);
+    }
+
+    static List<HostSample> samples(Copy copy, TimeRange range, long stepMillis, boolean programs) throws StorageException {
         TreeMap<Long, HostSample> steps = new TreeMap<>();
         copy.read(NAME, HostHistoryReply.parser(), range.startMillis() - SKEW_MILLIS, page -> {
-            page.getSamplesList().forEach(sample -> HostLog.addToStep(steps, sample, range, stepMillis));
+            page.getSamplesList().forEach(sample -> HostLog.addToStep(steps, sample, range, stepMillis, programs));
             return true;
         });
         return List.copyOf(steps.values());

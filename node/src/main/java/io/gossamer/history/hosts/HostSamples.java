@@ -213,6 +213,8 @@ final class HostSamples {
                 .addAllDisks(slowest(disks))
                 .clearCgroups()
                 .addAllCgroups(worst(groups))
+                .clearPrograms()
+.addAllPrograms(ProgramSamples.merge(a.getProgramsList(), b.getProgramsList()))
                 .clearPeers()
                 .addAllPeers(mostRetransmitted(peers))
                 .build();

@@ -266,7 +266,7 @@ final class HostService implements HostEvidence {
                 .map(each -> "it is " + each.state().name().toLowerCase(Locale.ROOT));
     }
 
-    private static long step(TimeRange range, int stepsMax) {
+    static long step(TimeRange range, int stepsMax) {
         return LongStream.of(10, 30, 60, 300, 900, 3600, 3 * 3600, 6 * 3600, 86_400)
                 .map(seconds -> seconds * 1000)
                 .filter(step -> range.lengthMillis() <= stepsMax * step)
@@ -282,11 +282,11 @@ final class HostService implements HostEvidence {
         return Unreached.newBuilder().setNode(node).setReason(reason).build();
     }
 
-    private interface Read<T> {
+    interface Read<T> {
         T get() throws StorageException;
     }
 
-    private <T> CompletableFuture<T> read(Read<T> work) {
+    <T> CompletableFuture<T> read(Read<T> work) {
         return readers.submit(() -> {
             try {
                 return work.get();

@@ -1,5 +1,7 @@
 package io.gossamer.history.hosts;
 
+import java.util.concurrent.atomic.AtomicReference;
+import io.gossamer.proto.ProgramSample;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -35,6 +37,8 @@ public final class HostsModule implements NodeModule {
     private final HostSampler sampler;
     private final HostLog log;
     private final HostService service;
+    private final ProgramUsageService usage;
+    private final AtomicReference<List<ProgramSample>> programs = new AtomicReference<>(List.of());
     private final Topic<HostSample> samples = new Topic<>("host samples");
     private volatile Supplier<List<MountSample>> mounts = List::of;
     private volatile List<String> problems = List.of();
@@ -69,6 +73,7 @@ public final class HostsModule implements NodeModule {
                 context.scheduler().readers(),
                 log,
                 mirror.reads());
+        usage = new ProgramUsageService(context.clock(), context.config().node().name(), membership, service, log, mirror.reads());
         mirror.add(new HostSampleFeed(
                 log, context.clock(), context.config().history().retention()));
     }
@@ -85,6 +90,7 @@ public final class HostsModule implements NodeModule {
     @Override
     public void register(Registry registry) {
         service.register(registry.rpcs());
+usage.register(registry.rpcs());
         if (config.enabled()) {
             registry.metrics().add(tally);
             registry.addProblems(() -> problems);
@@ -106,7 +112,7 @@ public final class HostsModule implements NodeModule {
         sampler.sample()
                 .map(sample -> sample.toBuilder().addAllMounts(mounts.get()).build())
                 .ifPresent(sample -> {
-                    log.add(sample);
+                    log.add(sample.toBuilder().addAllPrograms(programs.getAndSet(List.of())).build());
                     samples.publish(sample);
                 });
         if (sampler.counters().values().isEmpty()
@@ -128,6 +134,16 @@ public final class HostsModule implements NodeModule {
     /** This host's samples that overlap the range, merged into steps if those are longer than 10 s. May wait for the disk. */
     public List<HostSample> read(TimeRange range, long stepMillis) throws StorageException {
         return log.read(range, stepMillis);
+    }
+
+    /** The same, with what programs have used. */
+    public List<HostSample> readWithPrograms(TimeRange range, long stepMillis) throws StorageException {
+        return log.read(range, stepMillis, true);
+    }
+
+    /** Stores what programs have used with the next sample. Any thread. */
+    public void addPrograms(List<ProgramSample> used) {
+        programs.accumulateAndGet(used, ProgramSamples::merge);
     }
 
     /** Each new sample, on the background thread. */

@@ -21,6 +21,7 @@ final class ProcessEntry {
     boolean hasTerminal;
     long cpuTicks;
     long residentPages;
+    int threads;
     int uid;
     Scope scope = Scope.of("/", 0);
     boolean gone;

@@ -189,6 +189,7 @@ final class ProcessTable {
         process.forked = (fields[9] & FORKED_WITHOUT_EXEC) != 0;
         process.cpuTicks = fields[14] + fields[15];
         process.residentPages = fields[24];
+        process.threads = (int) fields[20];
         String command = withoutRole(new String(stat, open + 1, close - open - 1, UTF_8));
         if (!process.settled || !command.equals(process.command)) {
             process.command = command;

@@ -1,5 +1,7 @@
 package io.gossamer.host.programs;
 
+import java.util.Collections;
+import io.gossamer.proto.ProgramSample;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.core.os.ProcFiles;
@@ -96,6 +98,9 @@ public final class ProgramWatcher implements AutoCloseable {
     /** The services that have a timer. */
     private Set<String> timers = Set.of();
 
+    private final ProgramMeter meter;
+    private List<ProgramSample> used = List.of();
+
     private final long ownPid;
     private final SocketSampler sampler;
     private int scansSinceSample = Integer.MAX_VALUE / 2;
@@ -161,6 +166,21 @@ public final class ProgramWatcher implements AutoCloseable {
                         .setService(service(family).orElse(""))
                         .setStartedMillis(bootMillis + family.root().startTicks * 1000 / ProcessTable.TICKS_PER_SECOND),
                 ownPid);
+        meter = new ProgramMeter(proc, cgroups, table, new ProgramMeter.Names() {
+            @Override
+            public String of(Family family) {
+                Scope scope = family.scope();
+                boolean unnamed = !scope.container().isEmpty()
+                        && pods.find(scope.platformId()).isEmpty()
+                        && service(family).isEmpty();
+                return name(family) + (unnamed ? " (" + scope.shortContainer() + ")" : "");
+            }
+
+            @Override
+            public boolean isJob(String unit) {
+                return ProgramWatcher.this.isJob(unit);
+            }
+        });
         long[] range = proc.numbers("sys/net/ipv4/ip_local_port_range");
         // A range that was widened down into the ports of servers says nothing about them.
         long first = range.length == 2 ? Math.max(32_768, range[0]) : 32_768;
@@ -302,8 +322,10 @@ public final class ProgramWatcher implements AutoCloseable {
                 .filter(unit -> tracker.servers().stream()
                         .noneMatch(server -> server.listening != null && server.name.equals(unit.program())))
                 .toList();
+        meter.readShortRuns(unitGroups.takeCreated(), now / 1_000_000);
         if (full) {
             fullScanNanos = now;
+            measureUse(now);
             bootMillis = scannedMillis
                     - 10
                             * ProcFiles.numberAfter(proc.text("uptime").replace(".", ""), "")
@@ -314,6 +336,34 @@ public final class ProgramWatcher implements AutoCloseable {
                     (scannedMillis - bootMillis) * ProcessTable.TICKS_PER_SECOND / 1000,
                     this::recordRenewal);
         }
+    }
+
+    private void measureUse(long nowNanos) {
+        Set<ProcessEntry> serving = new HashSet<>();
+        Map<String, Integer> restarts = new HashMap<>();
+        for (Server server : tracker.servers()) {
+            serving.add(server.process);
+            // A container that only its id names has its restarts counted by its control group.
+            if (server.scope.container().isEmpty()
+                    || pods.find(server.scope.platformId()).isPresent()) {
+                restarts.merge(server.name, server.restarts, Integer::sum);
+            }
+        }
+        for (UnixServers.Entry server : unixServers.all()) {
+            server.families.forEach(family -> serving.add(family.root()));
+            restarts.merge(server.name, server.restarts, Integer::sum);
+        }
+        used = meter.add(
+                new ProgramMeter.Scan(discovery.families(), serving, restarts),
+                Collections.min(List.of(ProgramMeter.PERIOD, config.establishedAfter())),
+                nowNanos / 1_000_000);
+    }
+
+    /** What each program has used in a period that the latest scan has ended, or nothing. */
+    public List<ProgramSample> takeUse() {
+        List<ProgramSample> taken = used;
+        used = List.of();
+        return taken;
     }
 
     /**

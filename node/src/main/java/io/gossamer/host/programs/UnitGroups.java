@@ -1,5 +1,8 @@
 package io.gossamer.host.programs;
 
+import java.util.List;
+import java.util.HashSet;
+import java.util.Set;
 import static java.nio.file.StandardWatchEventKinds.ENTRY_CREATE;
 
 import java.io.IOException;
@@ -32,6 +35,8 @@ final class UnitGroups implements AutoCloseable {
     /** The least recently used first. */
     private final Map<Long, String> units = new LinkedHashMap<>(16, 0.75f, true);
 
+    private final Set<String> created = new HashSet<>();
+
     private @Nullable WatchService events;
 
     /** @param root of the version 2 hierarchy */
@@ -40,6 +45,7 @@ final class UnitGroups implements AutoCloseable {
             WatchService opened = root.getFileSystem().newWatchService();
             events = opened;
             addSlice(root, root, opened);
+            created.clear();
             // At a lower priority, it would come too late for a short script on a busy host.
             Thread thread = new Thread(() -> follow(root, opened), "gossamer-units");
             thread.setDaemon(true);
@@ -86,18 +92,27 @@ final class UnitGroups implements AutoCloseable {
             }
         } else if (name.endsWith(".service")) {
             try {
-                remember((Long) Files.getAttribute(group, "unix:ino"), name);
+                remember((Long) Files.getAttribute(group, "unix:ino"), name, "/" + root.relativize(group));
             } catch (IOException removed) {
                 LOG.trace("{} has ended already", name, removed);
             }
         }
     }
 
-    private synchronized void remember(long id, String unit) {
-        units.put(id, unit);
+    private synchronized void remember(long id, String unit, String path) {
+        if (units.put(id, unit) == null && created.size() < REMEMBERED_MAX) {
+            created.add(path);
+        }
         if (units.size() > REMEMBERED_MAX) {
             units.remove(units.keySet().iterator().next());
         }
+    }
+
+    /** The paths of the services' groups that were created since the last call. */
+    synchronized List<String> takeCreated() {
+        List<String> paths = List.copyOf(created);
+        created.clear();
+        return paths;
     }
 
     synchronized Optional<String> unitOf(long id) {

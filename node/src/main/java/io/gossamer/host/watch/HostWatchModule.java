@@ -268,6 +268,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         GossamerConfig config = context.config();
         try {
             all.programs().scan(config.section(HostWatchConfig.SECTION));
+            hosts.addPrograms(all.programs().takeUse());
             List<HostCondition> conditions = Stream.concat(
                             all.resources().check(config).stream(), checkSources().stream())
                     .toList();

@@ -67,16 +67,20 @@ public final class HostSource extends HistorySource {
         Set<String> mounts = new HashSet<>();
         Set<String> disks = new HashSet<>();
         for (HostSample sample : hosts.read(scan.range, scan.stepMillis)) {
-            long start = Timestamps.toMillis(sample.getStart());
-            long end = start + (scan.stepMillis > 10_000 ? scan.stepMillis : Math.round(sample.getSeconds() * 1e3));
+            long end = endMillis(sample, scan);
             HOST.forEach((name, value) -> scan.add(name, "", "", end, value.applyAsDouble(sample)));
             add(scan, end, MOUNT, "mountpoint", sample.getMountsList(), MountSample::getPath, mounts);
             add(scan, end, DISK, "device", sample.getDisksList(), DiskSample::getDevice, disks);
         }
     }
 
+    static long endMillis(HostSample sample, Scan scan) {
+        return Timestamps.toMillis(sample.getStart())
+                + (scan.stepMillis > 10_000 ? scan.stepMillis : Math.round(sample.getSeconds() * 1e3));
+    }
+
     /** Ends the series of the parts that the previous sample had and this one lacks. */
-    private static <T> void add(
+    static <T> void add(
             Scan scan,
             long millis,
             Map<String, ToDoubleFunction<T>> gauges,

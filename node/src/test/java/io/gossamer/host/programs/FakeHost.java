@@ -1,5 +1,8 @@
 package io.gossamer.host.programs;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import io.gossamer.proto.ProgramSample;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.core.os.ProcFiles;
 import io.gossamer.core.os.sockets.HostAddress;
@@ -27,6 +30,9 @@ import java.util.stream.Stream;
 final class FakeHost implements Exit.Source {
     final List<ServerTracker.Transition> transitions = new ArrayList<>();
     final UnitGroups unitGroups = new UnitGroups();
+    final List<String> createdGroups = new ArrayList<>();
+    final List<ProgramSample> used = new ArrayList<>();
+    private @Nullable ProgramMeter meter;
     ServerTracker tracker;
     HostWatchConfig config =
             new HostWatchConfig(true, Duration.ofMinutes(5), List.of(), List.of(), List.of(), Path.of("/"));
@@ -95,6 +101,22 @@ final class FakeHost implements Exit.Source {
                 limits,
                 family -> SocketSample.Instance.newBuilder().setName(family.command()),
                 0);
+    }
+
+    /** Measures what programs use from now on. A service named {@code backup} has a timer. */
+    void meter() {
+        meter = new ProgramMeter(
+                new ProcFiles(root), new Cgroups(root, root.resolve("sys")), table, new ProgramMeter.Names() {
+                    @Override
+                    public String of(Family family) {
+                        return family.command();
+                    }
+
+                    @Override
+                    public boolean isJob(String unit) {
+                        return unit.equals("backup.service");
+                    }
+                });
     }
 
     CallerNames callerNames(Pods pods) {
@@ -231,6 +253,14 @@ final class FakeHost implements Exit.Source {
                     discovery.scan(full, tracker.watched(), tracker.stalled(), tracker.isSearching(nanos));
             tracker.update(
                     found, discovery.families(), new ServerTracker.Scan(config, nanos, seconds * 1000, full, false));
+            if (meter != null) {
+                meter.readShortRuns(createdGroups, seconds * 1000);
+                createdGroups.clear();
+                if (full) {
+                    used.addAll(meter.add(
+                            new ProgramMeter.Scan(discovery.families(), Set.of(), Map.of()), ProgramMeter.PERIOD, seconds * 1000));
+                }
+            }
             tracker.problems().stream()
                     .map(ProgramProblem::condition)
                     .forEach(each -> raised.putIfAbsent(
