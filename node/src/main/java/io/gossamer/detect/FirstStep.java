@@ -101,6 +101,7 @@ public final class FirstStep {
             case "workload_unschedulable" -> "Add a node, or lower what " + subject + " requests.";
             case "workload_volume_full" -> "Free space on the volume of " + subject + ", or enlarge its claim.";
             case "job_failed", "workload_job_failed" -> "Read the output of " + subject + ", and run it again.";
+            case "job_unusual" -> "Read the output of " + subject + ", and check its result.";
             case "job_missed" -> "Check the scheduler and the host that run " + subject + ".";
             default -> "";
         };

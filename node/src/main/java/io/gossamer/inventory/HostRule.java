@@ -98,7 +98,12 @@ public enum HostRule {
             Map.of("sustain_seconds", 300.0, "starting_seconds", 900.0)),
     WORKLOAD_NODE_NOT_READY("critical", 30, "a Kubernetes node is not ready", Map.of("sustain_seconds", 120.0)),
     JOB_MISSED("warning", 0, "a job did not run on schedule, or did not finish", Map.of()),
-    JOB_FAILED("warning", 0, "a job's latest run failed", Map.of());
+    JOB_FAILED("warning", 0, "a job's latest run failed", Map.of()),
+    JOB_UNUSUAL(
+            "warning",
+            0,
+            "a job's run is far longer or shorter than its earlier ones, or a timer's run logs a new error and succeeds",
+            Map.of("factor", 3.0, "longer_seconds", 300.0, "shorter_seconds", 30.0, "runs_min", 7.0));
 
     /** The programs that an alert's first summary named, where it has no label {@code program}. */
     public static final String PROGRAMS_LABEL = "programs";

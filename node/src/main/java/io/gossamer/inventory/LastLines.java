@@ -135,6 +135,14 @@ public final class LastLines {
                 .toList();
     }
 
+    /** All that are kept from between two times. */
+    public synchronized List<String> between(String writer, long fromMillis, long toMillis) {
+        return lines.getOrDefault(writer, new ArrayDeque<>(0)).stream()
+                .filter(line -> line.atMillis() >= fromMillis && line.atMillis() <= toMillis)
+                .map(line -> VisitorText.removeSentencesFrom(Escape.line(line.text())))
+                .toList();
+    }
+
     /** What a summary adds to quote the last of these lines. */
     public static String ending(List<String> lines) {
         return lines.isEmpty() ? "" : LEAD_IN + quote(lines.get(lines.size() - 1));

@@ -29,8 +29,8 @@ import picocli.CommandLine.Parameters;
         name = "jobs",
         description = {
             "List scheduled jobs and their latest runs.",
-            "A job appears with its first report; see `gossamer run`.",
-            "Exit code 1: a job failed or was missed.",
+            "The systemd timers that you added are found. Any other job appears with its first report; see `gossamer run`.",
+            "Exit code 1: a job failed, was missed or had an unusual run.",
             "",
             "Example: gossamer jobs"
         },
@@ -52,12 +52,12 @@ public final class JobsCommand extends ReadVerb<JobsReply> {
     }
 
     private static boolean isBad(Job job) {
-        return job.getState().equals("failed") || job.getState().equals("missed");
+        return job.getState().matches("failed|missed|unusual");
     }
 
     @Override
     protected void page(JobsReply reply, Page page) {
-        Table table = new Table().left("JOB", "STATE", "SCHEDULE", "NODE", "FINISHED", "DEADLINE");
+        Table table = new Table().left("JOB", "STATE", "SCHEDULE", "NODE", "FINISHED", "DEADLINE").right("TOOK", "USUAL");
         for (Job job : reply.getJobsList()) {
             table.row(
                     Cell.of(job.getName()),
@@ -65,14 +65,23 @@ public final class JobsCommand extends ReadVerb<JobsReply> {
                     Cell.of(job.getSchedule().isEmpty() ? "-" : job.getSchedule()),
                     Cell.of(job.getNode().isEmpty() ? "-" : job.getNode()),
                     Cell.of(job.hasFinished() ? Units.time(Units.instant(job.getFinished()), page.now()) : "-"),
-                    Cell.of(job.hasDeadline() ? Units.time(Units.instant(job.getDeadline()), page.now()) : "-"));
+                    Cell.of(job.hasDeadline() ? Units.time(Units.instant(job.getDeadline()), page.now()) : "-"),
+                    length(job.hasDurationSeconds(), job.getDurationSeconds()),
+                    length(job.hasUsualSeconds(), job.getUsualSeconds()));
         }
         if (table.isEmpty()) {
             page.line("No job has reported yet. Try: gossamer run NAME --every 1h -- COMMAND");
         } else {
             page.table(table);
         }
+        reply.getJobsList().stream()
+                .filter(job -> !job.getProblem().isEmpty())
+                .forEach(job -> page.line(job.getProblem() + "."));
         Words.unreached(reply.getUnreachedList(), page);
+    }
+
+    private static Cell length(boolean known, double seconds) {
+        return Cell.of(!known ? "-" : seconds < 1 ? "<1s" : Units.age(seconds));
     }
 
     /** {@code gossamer jobs rm}. */

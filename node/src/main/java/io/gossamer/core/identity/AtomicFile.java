@@ -30,9 +30,16 @@ public final class AtomicFile {
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path path;
+    private final int bytesMax;
 
     public AtomicFile(Path path) {
+        this(path, BYTES_MAX);
+    }
+
+    /** @param bytesMax a larger file is not read */
+    public AtomicFile(Path path, int bytesMax) {
         this.path = path;
+        this.bytesMax = bytesMax;
     }
 
     Path path() {
@@ -42,7 +49,7 @@ public final class AtomicFile {
     /** Empty if there is none. */
     public Optional<byte[]> read() throws DataDirectoryException {
         try {
-            if (Files.size(path) > BYTES_MAX) {
+            if (Files.size(path) > bytesMax) {
                 throw new DataDirectoryException(path + " is unexpectedly large: move it away");
             }
             return Optional.of(Files.readAllBytes(path));

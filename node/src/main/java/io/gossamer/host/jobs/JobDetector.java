@@ -12,15 +12,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Raises {@code job_missed} or {@code job_failed}. An alert's key is that of the job's record. */
-record JobDetector(HostRule kind, RuleDefinition definition, JobReplica replica) implements Detector {
+/** Raises {@code job_missed}, {@code job_failed} or {@code job_unusual}. An alert's key is that of the job's record. */
+record JobDetector(HostRule kind, RuleDefinition definition, JobDurations limits, JobReplica replica) implements Detector {
     @Override
     public String rule() {
         return kind.label();
     }
 
     private Optional<String> summary(JobState job, long nowMillis) {
-        return kind == HostRule.JOB_FAILED ? job.failure(nowMillis) : job.miss(nowMillis);
+        return switch (kind) {
+            case JOB_FAILED -> job.failure(nowMillis);
+            case JOB_UNUSUAL -> job.anomaly(limits, nowMillis);
+            default -> job.miss(nowMillis);
+        };
     }
 
     @Override
@@ -68,7 +72,11 @@ record JobDetector(HostRule kind, RuleDefinition definition, JobReplica replica)
         return jobOf(key, table.get(), picture)
                 .map(job -> summary(job, picture.wallUnixMillis()).isPresent()
                         ? Verdict.blind()
-                        : Verdict.cleared(kind == HostRule.JOB_FAILED ? "the job succeeded" : "the job ran"))
+                        : Verdict.cleared(switch (kind) {
+            case JOB_FAILED -> "the job succeeded";
+            case JOB_UNUSUAL -> "another run has ended";
+            default -> "the job ran";
+        }))
                 .orElse(Verdict.over("the job was removed, or its host has left"));
     }
 }

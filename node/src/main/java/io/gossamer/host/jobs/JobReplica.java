@@ -56,7 +56,7 @@ final class JobReplica {
         this.context = context;
         this.membership = membership;
         this.replication = replication;
-        file = new AtomicFile(context.dataDirectory().resolve("jobs"));
+        file = new AtomicFile(context.dataDirectory().resolve("jobs"), JobTable.BYTES_MAX);
         voters = new HostQuery<>(membership, JobWatchGrpc.getSyncJobsMethod(), this::receive);
     }
 
@@ -85,10 +85,10 @@ final class JobReplica {
             if (!table.merge(request.getRecordsList(), context.clock().wallMillis()) && !request.getWantAll()) {
                 throw new CallFailure(
                         CallFailure.Kind.CONFLICT,
-                        "the limit of 4,000 jobs is reached, with each host counted",
+                        "the limit of 4,000 jobs is reached, with each host counted, or that of 3,000 for a new timer",
                         "remove some with `gossamer jobs rm`");
             }
-            return save().thenApply(saved -> request.getWantAll() ? table.records() : JobRecords.getDefaultInstance());
+            return save().thenApply(saved -> request.getWantAll() ? table.records() : table.timersOf(request.getWantTimersOf()));
         });
     }
 

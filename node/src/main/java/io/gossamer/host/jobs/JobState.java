@@ -1,5 +1,7 @@
 package io.gossamer.host.jobs;
 
+import io.gossamer.proto.JobRecordOrBuilder;
+import java.util.List;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
@@ -35,6 +37,10 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
     private static final long EARLY_MILLIS = 20_000;
 
     static JobState of(JobRecord record) {
+        JobRecord.Timer timer = record.getTimer();
+        if (timer.hasDueMillis()) {
+            return new JobState(record, OptionalLong.of(timer.getDueMillis()), OptionalLong.of(timer.getDueMillis() + timer.getGraceMillis()));
+        }
         if (!record.hasSchedule()) {
             return new JobState(record, OptionalLong.empty(), OptionalLong.empty());
         }
@@ -146,6 +152,8 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
                 .ifPresent(merged::setStarted);
         latest(a.getFinished(), b.getFinished(), JobRecord.Run::getAtMillis, removed)
                 .ifPresent(merged::setFinished);
+        latest(a.getTimer(), b.getTimer(), JobRecord.Timer::getAtMillis, removed).ifPresent(merged::setTimer);
+        merged.addAllSuccesses(JobDurations.merge(a.getSuccessesList(), b.getSuccessesList(), removed));
         LongStream.of(
                         a.getCreatedMillis(),
                         b.getCreatedMillis(),
@@ -164,12 +172,27 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
                         .thenComparing(Message::toByteString, ByteString.unsignedLexicographicalComparator()));
     }
 
-    private static boolean isRunning(JobRecord record) {
+    /** Adds the duration to a report of the success that ends this job's present run. */
+    JobRecord timed(JobRecord report) {
+        JobRecord.Run end = report.getFinished();
+        long millis = end.getAtMillis() - record.getStarted().getAtMillis();
+        return isRunning(record)
+                        && !report.hasStarted()
+                        && !end.getFailed()
+                        && millis >= 0
+                        && end.getNode().equals(record.getStarted().getNode())
+                ? report.toBuilder()
+                        .addSuccesses(JobRecord.Success.newBuilder().setAtMillis(end.getAtMillis()).setMillis(millis))
+                        .build()
+                : report;
+    }
+
+    static boolean isRunning(JobRecordOrBuilder record) {
         return record.getStarted().getAtMillis() > record.getFinished().getAtMillis();
     }
 
     boolean exists() {
-        return record.hasStarted() || record.hasFinished();
+        return record.hasStarted() || record.hasFinished() || record.hasTimer();
     }
 
     String key() {
@@ -186,7 +209,7 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
     }
 
     long latestMillis() {
-        return Math.max(record.getStarted().getAtMillis(), record.getFinished().getAtMillis());
+        return Math.max(record.getTimer().getAtMillis(), Math.max(record.getStarted().getAtMillis(), record.getFinished().getAtMillis()));
     }
 
     /** Merged with this record, it removes the job. The node that took the latest report may have a clock that is ahead. */
@@ -199,23 +222,28 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
 
     /** Where its latest run reported, if that was its own host. */
     String node() {
-        return (isRunning(record) ? record.getStarted() : record.getFinished()).getNode();
+        return record.hasTimer() ? host() : (isRunning(record) ? record.getStarted() : record.getFinished()).getNode();
     }
 
     /** The summary of {@code job_failed}, if that holds. */
     Optional<String> failure(long nowMillis) {
+        return record.getFinished().getFailed() ? anyFailure(nowMillis) : Optional.empty();
+    }
+
+    /** Also that of a timer, for which its unit alerts. */
+    private Optional<String> anyFailure(long nowMillis) {
         JobRecord.Run run = record.getFinished();
-        return run.getFailed()
+        return run.getFailed() || !run.getResult().isEmpty()
                 ? Optional.of("Job " + name() + " failed"
                         + (run.getNode().isEmpty() ? "" : " on " + run.getNode()) + " "
                         + Phrases.at(run.getAtMillis(), nowMillis)
-                        + (run.hasExitCode() ? " (exit code " + Integer.toUnsignedString(run.getExitCode()) + ")" : ""))
+                        + (!run.getResult().matches("|exit-code") ? " (" + run.getResult() + ")" : run.hasExitCode() ? " (exit code " + Integer.toUnsignedString(run.getExitCode()) + ")" : ""))
                 : Optional.empty();
     }
 
     /** The summary of {@code job_missed}, if that holds. */
     Optional<String> miss(long nowMillis) {
-        if (nowMillis <= deadlineMillis.orElse(Long.MAX_VALUE)) {
+        if (record.hasTimer() ? !record.getTimer().getMissed() || dueMillis.isEmpty() : nowMillis <= deadlineMillis.orElse(Long.MAX_VALUE)) {
             return Optional.empty();
         }
         String where = host().isEmpty() ? "" : " on " + host();
@@ -224,10 +252,48 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
                         ? " started " + Phrases.at(record.getStarted().getAtMillis(), nowMillis) + where
                                 + " and has not finished"
                         : " did not run " + Phrases.at(dueMillis.orElseThrow(), nowMillis) + where + " (" + schedule()
-                                + ")"));
+                                + ")" + (record.getTimer().getStopped() ? "; its timer is stopped" : "")));
+    }
+
+    /** The summary of {@code job_unusual}, if that holds. What the last run showed holds until the next one has ended. */
+    Optional<String> anomaly(JobDurations limits, long nowMillis) {
+        String job = "Job " + name() + (node().isEmpty() ? "" : " on " + node());
+        List<JobRecord.Success> all = record.getSuccessesList();
+        // A job that reports by itself may have been killed, which makes it missed.
+        long runningMillis = record.getTimer().getAtMillis() - record.getStarted().getAtMillis();
+        if (record.hasTimer() && isRunning(record) && limits.hangs(runningMillis, all)) {
+            return Optional.of(job + " started " + Phrases.at(record.getStarted().getAtMillis(), nowMillis)
+                    + " and is still running" + usually(all));
+        }
+        JobRecord.Run run = record.getFinished();
+        String at = " " + Phrases.at(run.getAtMillis(), nowMillis);
+        if (run.hasError()) {
+            return Optional.of(job + " succeeded" + at + ", but logged a new error: \"" + run.getError().getLine() + "\"");
+        }
+        if (all.isEmpty() || all.getLast().getAtMillis() != run.getAtMillis()) {
+            return Optional.empty();
+        }
+        long millis = all.getLast().getMillis();
+        List<JobRecord.Success> earlier = all.subList(0, all.size() - 1);
+        boolean tooShort = limits.isTooShort(millis, earlier);
+        return tooShort || limits.isTooLong(millis, earlier)
+                ? Optional.of(job + " ended" + at + " after " + (tooShort && millis >= 1000 ? "only " : "") + length(millis) + usually(earlier))
+                : Optional.empty();
+    }
+
+    private static String usually(List<JobRecord.Success> runs) {
+        OptionalLong usual = JobDurations.usual(runs);
+        return usual.isEmpty() ? "" : "; it usually takes " + length(usual.getAsLong());
+    }
+
+    private static String length(long millis) {
+        return millis < 1000 ? "less than a second" : Phrases.duration(millis / 1e3);
     }
 
     private String schedule() {
+        if (record.hasTimer()) {
+            return record.getTimer().getSchedule();
+        }
         JobRecord.Schedule schedule = record.getSchedule();
         if (schedule.getCron().isEmpty()) {
             return record.hasSchedule()
@@ -237,15 +303,30 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
         return schedule.getCron() + " " + schedule.getTimezone();
     }
 
-    Job toJob(long nowMillis) {
+    Job toJob(JobDurations limits, long nowMillis) {
         Job.Builder job = Job.newBuilder()
                 .setName(name())
                 .setNode(node())
                 .setSchedule(schedule())
-                .setState(
-                        miss(nowMillis).isPresent()
-                                ? "missed"
-                                : failure(nowMillis).isPresent() ? "failed" : isRunning(record) ? "running" : "ok");
+                .setState(isRunning(record) ? "running" : record.hasFinished() ? "ok" : "waiting");
+        // The worst comes last.
+        if (record.getTimer().getStopped()) {
+            job.setState("stopped").setProblem("The timer of job " + name() + " on " + host() + " is enabled, but stopped");
+        }
+        anomaly(limits, nowMillis).ifPresent(text -> job.setState("unusual").setProblem(text));
+        anyFailure(nowMillis).ifPresent(text -> job.setState("failed").setProblem(text));
+        miss(nowMillis).ifPresent(text -> job.setState("missed").setProblem(text));
+        List<JobRecord.Success> successes = JobDurations.latest(record.getSuccessesList());
+        for (JobRecord.Success run : successes) {
+            job.addSuccessesBuilder()
+                    .setFinished(Timestamps.fromMillis(run.getAtMillis()))
+                    .setDurationSeconds(run.getMillis() / 1e3);
+        }
+        JobDurations.usual(successes).ifPresent(millis -> job.setUsualSeconds(millis / 1e3));
+        JobRecord.Run end = record.getFinished();
+        if (!successes.isEmpty() && successes.getLast().getAtMillis() == end.getAtMillis()) {
+            job.setDurationSeconds(successes.getLast().getMillis() / 1e3);
+        }
         if (record.hasStarted()) {
             job.setStarted(Timestamps.fromMillis(record.getStarted().getAtMillis()));
         }

@@ -13,8 +13,13 @@ import java.util.stream.Collectors;
 
 /** The jobs that one node knows, including removed ones, so that a stale copy cannot bring those back. Thread-safe. */
 final class JobTable {
-    /** A job counts once for each host. All records must fit the megabyte of their file. */
+    /** A job counts once for each host. All records must fit {@link #BYTES_MAX}. */
     static final int JOBS_MAX = 4_000;
+
+    static final int BYTES_MAX = 4 << 20;
+
+    /** Timers are found without anybody asking, so they leave room for the jobs that report. */
+    private static final int JOBS_MAX_FOR_TIMERS = 3_000;
 
     private static final int RECORDS_MAX = 4_500;
     private static final long REMOVED_KEPT_MILLIS = Duration.ofDays(30).toMillis();
@@ -27,15 +32,16 @@ final class JobTable {
         boolean room = true;
         for (JobRecord record : records) {
             JobState known = states.get(record.getName());
-            JobRecord merged = JobState.merge(record, known == null ? record : known.record());
+            JobRecord merged = known == null ? JobState.merge(record, record) : JobState.merge(known.timed(record), known.record());
             if (known != null && merged.equals(known.record())) {
                 continue;
             }
             JobState state = JobState.of(merged);
+            int max = merged.hasTimer() ? JOBS_MAX_FOR_TIMERS : JOBS_MAX;
             if (state.exists()
                     && (known == null || !known.exists())
-                    && states.size() >= JOBS_MAX
-                    && jobs().size() >= JOBS_MAX) {
+                    && states.size() >= max
+                    && jobs().size() >= max) {
                 room = false;
             } else {
                 states.put(record.getName(), state);
@@ -75,7 +81,7 @@ final class JobTable {
         states.put(older.key(), JobState.of(older.removal(0)));
     }
 
-    /** Removes the jobs of hosts that are gone, once another host has run them. Until then they can be missed, as nobody runs them. */
+    /** Removes the jobs of hosts that are gone, once another host has run them. Until then they can be missed, as nobody runs them. Timers go with their host. */
     synchronized void retireHosts(Predicate<String> isGone, long nowMillis) {
         Map<String, Long> latest =
                 jobs().stream().collect(Collectors.toMap(JobState::name, JobState::latestMillis, Math::max));
@@ -83,7 +89,7 @@ final class JobTable {
                 jobs().stream()
                         .filter(job -> !job.host().isEmpty()
                                 && isGone.test(job.host())
-                                && job.latestMillis() < latest.getOrDefault(job.name(), 0L))
+                                && (job.record().hasTimer() || job.latestMillis() < latest.getOrDefault(job.name(), 0L)))
                         .map(job -> job.removal(nowMillis))
                         .toList(),
                 nowMillis);
@@ -101,6 +107,18 @@ final class JobTable {
         return JobRecords.newBuilder()
                 .addAllRecords(states.values().stream().map(JobState::record).toList())
                 .build();
+    }
+
+    /** With those that were removed. None for an empty name. */
+    synchronized JobRecords timersOf(String host) {
+        return host.isEmpty()
+                ? JobRecords.getDefaultInstance()
+                : JobRecords.newBuilder()
+                        .addAllRecords(states.values().stream()
+                                .filter(state -> state.key().endsWith("/" + host) && (state.record().hasTimer() || state.name().endsWith(".timer")))
+                                .map(JobState::record)
+                                .toList())
+                        .build();
     }
 
     /** Rises with every change; 0 while no job was ever known. */

@@ -1,5 +1,9 @@
 package io.gossamer.host.jobs;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.time.Duration;
+import io.gossamer.host.programs.TimerState;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.service.ReplicationModule;
@@ -40,6 +44,7 @@ public final class JobsModule implements NodeModule {
     private final DetectorRegistry rules;
     private final Consumer<Caller> admit;
     private final JobReplica replica;
+    private volatile @Nullable TimerJobs timers;
 
     /** @param admit throws for a caller that may not send telemetry */
     public JobsModule(
@@ -70,6 +75,7 @@ public final class JobsModule implements NodeModule {
                         .withParametersOf(JobWatchGrpc.getReportJobMethod())
                         .without("exit_code"))
                 .anyHost();
+        registry.addProblems(() -> Optional.ofNullable(timers).flatMap(jobs -> jobs.problem()).stream().toList());
         prepareReload(context.config()).run();
     }
 
@@ -77,15 +83,26 @@ public final class JobsModule implements NodeModule {
     public Runnable prepareReload(GossamerConfig config) {
         return rules.prepare(
                 "jobs",
-                Stream.of(HostRule.JOB_MISSED, HostRule.JOB_FAILED)
+                Stream.of(HostRule.JOB_MISSED, HostRule.JOB_FAILED, HostRule.JOB_UNUSUAL)
                         .filter(rule -> rule.isEnabled(config))
-                        .map(rule -> new JobDetector(rule, rule.definition(config), replica))
+                        .map(rule -> new JobDetector(rule, rule.definition(config), JobDurations.of(config), replica))
                         .toList());
     }
 
     @Override
     public void start() {
         replica.start();
+    }
+
+    /** Makes jobs of all of this host's timers. For one thread. */
+    public void updateTimers(List<TimerState> all) {
+        TimerJobs jobs = timers;
+        if (jobs == null) {
+            jobs = new TimerJobs(context.config().node().name(), context.clock(), replica);
+            timers = jobs;
+            context.scheduler().every(Duration.ofSeconds(3), "timer reports", jobs::flush);
+        }
+        jobs.update(all);
     }
 
     /** The event may be an exit code, so that a shell can append {@code $?}. */
@@ -157,10 +174,11 @@ public final class JobsModule implements NodeModule {
     }
 
     private CompletableFuture<JobsReply> list() {
+        JobDurations limits = JobDurations.of(context.config());
         return readAll()
                 .thenApply(all -> JobsReply.newBuilder()
                         .addAllJobs(jobsIn(all).stream()
-                                .map(job -> job.toJob(context.clock().wallMillis()))
+                                .map(job -> job.toJob(limits, context.clock().wallMillis()))
                                 .sorted(Comparator.comparing(Job::getName))
                                 .toList())
                         .addAllUnreached(all.unreached())

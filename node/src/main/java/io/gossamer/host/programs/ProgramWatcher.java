@@ -1,5 +1,6 @@
 package io.gossamer.host.programs;
 
+import org.jspecify.annotations.Nullable;
 import java.util.Collections;
 import io.gossamer.proto.ProgramSample;
 import com.google.protobuf.util.Timestamps;
@@ -98,6 +99,9 @@ public final class ProgramWatcher implements AutoCloseable {
     /** The services that have a timer. */
     private Set<String> timers = Set.of();
 
+    private Set<String> addedTimers = Set.of();
+    private volatile @Nullable Timers timerReader;
+    private final UnitJournal journal;
     private final ProgramMeter meter;
     private List<ProgramSample> used = List.of();
 
@@ -130,6 +134,7 @@ public final class ProgramWatcher implements AutoCloseable {
             Services services,
             Consumer<Change> changes) {
         this.pods = pods;
+        this.journal = journal;
         this.limits = limits;
         this.node = node;
         this.clock = clock;
@@ -309,6 +314,7 @@ public final class ProgramWatcher implements AutoCloseable {
         ServerTracker.Scan scan = new ServerTracker.Scan(current, now, scannedMillis, full, isDuringOomKill(now));
         if (full && units.isPresent()) {
             timers = unitFiles.names("timer");
+addedTimers = unitFiles.added("timer");
         }
         nameInstances(listening, full);
         tracker.update(listening, discovery.families(), scan);
@@ -336,6 +342,23 @@ public final class ProgramWatcher implements AutoCloseable {
                     (scannedMillis - bootMillis) * ProcessTable.TICKS_PER_SECOND / 1000,
                     this::recordRenewal);
         }
+    }
+
+    /** The timers that an administrator has added, if it is time to read them. Call it after each scan. */
+    public Optional<List<TimerState>> readTimers() {
+        long now = clock.monotonicNanos() / 1_000_000;
+        Timers reader = timerReader;
+        if (reader == null && !addedTimers.isEmpty()) {
+            reader = new Timers(journal, now);
+            timerReader = reader;
+        }
+        return reader == null ? Optional.empty() : reader.read(addedTimers, config, now, clock.wallMillis());
+    }
+
+    /** Any thread. */
+    public Optional<String> timerProblem() {
+        Timers reader = timerReader;
+        return reader == null ? Optional.empty() : reader.problem();
     }
 
     private void measureUse(long nowNanos) {

@@ -74,6 +74,11 @@ final class Systemd implements UnitTracker.Manager {
         return units.isEmpty() ? List.of() : run(Stream.concat(Stream.of("--"), units.stream()));
     }
 
+    /** Other properties of units, whose names may be patterns. Times are in UTC. */
+    static List<UnitState> show(String properties, Collection<String> units) throws IOException {
+        return UnitState.parse(systemctl(Stream.concat(Stream.of("show", "--property=" + properties, "--"), units.stream())));
+    }
+
     /** See {@link SocketUnits}. */
     static Optional<Map<Integer, String>> socketServices() {
         try {
@@ -91,10 +96,9 @@ final class Systemd implements UnitTracker.Manager {
     }
 
     private static String systemctl(Stream<String> arguments) throws IOException {
-        Process show = new ProcessBuilder(
-                        Stream.concat(Stream.of("systemctl"), arguments).toList())
-                .redirectErrorStream(true)
-                .start();
+        ProcessBuilder command = new ProcessBuilder(Stream.concat(Stream.of("systemctl"), arguments).toList());
+        command.environment().put("TZ", "UTC");
+        Process show = command.redirectErrorStream(true).start();
         CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)
                 .execute(show::destroyForcibly);
         try {

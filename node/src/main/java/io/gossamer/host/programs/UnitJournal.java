@@ -1,5 +1,8 @@
 package io.gossamer.host.programs;
 
+import io.opentelemetry.proto.logs.v1.SeverityNumber;
+import io.gossamer.text.Escape;
+import java.util.regex.Pattern;
 import io.gossamer.inventory.LastLines;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
@@ -25,9 +28,19 @@ public final class UnitJournal {
     private static final long BURST_MILLIS = 10_000;
     private static final int REMEMBERED_MAX = 1_024;
 
+    private static final int ERRORS_MAX = 16;
+
+    /** Whatever a script prints has the priority "info". These words report an error, and are seldom part of a total or a file's name. */
+    private static final Pattern ERROR = Pattern.compile("(?i)(?<![\\w/.-])(?<!\\b(?:no|0|without) )(?:error|fatal|panic)(?:]|:(?! *0\\b)| (?!0\\b|log))"
+            + "|\\b(?:cannot|can't|could not|couldn't|unable to|failed to) |permission denied|access denied|no space left"
+            + "|no such file|command not found|: not found|connection refused|traceback \\(most");
+
     private record Failure(String unit, long atMillis) {}
 
     private final LastLines lines = new LastLines();
+    private final LastLines errors = new LastLines(ERRORS_MAX);
+    private Set<String> jobs = Set.of();
+    private boolean jobActivity;
     private final Set<String> stopped = new LinkedHashSet<>();
     private final Set<String> cancelled = new LinkedHashSet<>();
     private final Map<String, Long> forcedMillis = new LinkedHashMap<>();
@@ -41,12 +54,16 @@ public final class UnitJournal {
                 continue;
             }
             if (Attributes.text(attributes, "process.pid").equals("1")) {
+                jobActivity |= jobs.contains(unit);
                 addEvent(
                         unit,
                         Attributes.text(attributes, "journal.message_id"),
                         entry.log().getTimeUnixNano() / 1_000_000);
             } else {
                 lines.add(unit, entry);
+                if (jobs.contains(unit) && isError(entry)) {
+                    errors.add(unit, entry);
+                }
                 if (unit.equals("docker.service")) {
                     addContainerStop(
                             entry.log().getBody().getStringValue() + " " + Attributes.text(attributes, "container"),
@@ -58,6 +75,29 @@ public final class UnitJournal {
 
     public void forget(LogSelection deleted) {
         lines.forget(deleted);
+        errors.forget(deleted);
+    }
+
+    private static boolean isError(LogEntry entry) {
+        return entry.log().getSeverityNumberValue() >= SeverityNumber.SEVERITY_NUMBER_ERROR_VALUE
+                || ERROR.matcher(Escape.truncate(entry.log().getBody().getStringValue(), 500)).find();
+    }
+
+    /** Keeps the errors of these services from now on. */
+    synchronized void watchJobs(Set<String> services) {
+        jobs = Set.copyOf(services);
+    }
+
+    /** Whether one of those services has started or ended since the last call. */
+    synchronized boolean takeJobActivity() {
+        boolean any = jobActivity;
+        jobActivity = false;
+        return any;
+    }
+
+    /** The last errors that such a service logged between two times. */
+    List<String> errors(String service, long fromMillis, long toMillis) {
+        return errors.between(service, fromMillis, toMillis);
     }
 
     /** Docker logs that it kills a container whose time to stop is up. */

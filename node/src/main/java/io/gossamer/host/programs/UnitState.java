@@ -15,14 +15,14 @@ record UnitState(Map<String, String> properties) {
     private static final Pattern SHORT_LIVED =
             Pattern.compile("(user|user-runtime-dir|.*getty)@.*|.*@\\d+-(\\d+-)*(\\d+|.*:\\d+)\\.service|.*\\.scope");
 
-    /** Blank lines separate the units. */
+    /** Blank lines separate the units. A list of records has a line for each. */
     static List<UnitState> parse(String output) {
         return Stream.of(output.split("\n\n"))
                 .filter(block -> !block.isBlank())
                 .map(block -> new UnitState(block.lines()
                         .map(line -> line.split("=", 2))
                         .filter(pair -> pair.length == 2)
-                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> second))))
+                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> second.startsWith("{") ? first + second : second))))
                 .toList();
     }
 

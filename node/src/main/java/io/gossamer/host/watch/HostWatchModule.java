@@ -1,5 +1,6 @@
 package io.gossamer.host.watch;
 
+import io.gossamer.host.programs.TimerState;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
@@ -109,6 +110,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     private final UnitJournal journal = new UnitJournal();
     private final SocketLimits socketLimits = new SocketLimits();
     private final Topic<SocketSample> sockets = new Topic<>("socket samples");
+    private final Topic<List<TimerState>> timers = new Topic<>("timers");
     // The rest is confined to the thread.
     private OptionalLong leaderKnownNanos = OptionalLong.empty();
     private boolean resumed;
@@ -167,6 +169,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
                     .flatMap(all ->
                             Stream.concat(all.programs().failure().stream(), all.resources().problems().stream()))
                     .toList());
+            registry.addProblems(() -> running().flatMap(all -> all.programs().timerProblem()).stream().toList());
             registry.addProblems(() -> failing
                     ? List.of("Checks of this host fail, so its alerts are out of date. See the log.")
                     : List.of());
@@ -277,6 +280,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
             } else {
                 resumeAlerts(all);
             }
+            all.programs().readTimers().ifPresent(timers::publish);
             boolean urgent = urgentUntilNanos - context.clock().monotonicNanos() > 0;
             all.programs().sampleSockets(urgent).ifPresent(sockets::publish);
             if (config.section(HostsConfig.SECTION).cgroup().isEmpty()) {
@@ -380,6 +384,11 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     @Override
     public Topic<SocketSample> sockets() {
         return sockets;
+    }
+
+    /** All timers that an administrator has added, each time that they are read. Published on the host thread. */
+    public Topic<List<TimerState>> timers() {
+        return timers;
     }
 
     /** Samples sockets and checks configuration files more often for a while. Any thread. */

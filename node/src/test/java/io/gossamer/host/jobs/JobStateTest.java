@@ -115,7 +115,7 @@ class JobStateTest {
             Collections.shuffle(records, new Random(seed));
             JobTable copy = new JobTable();
             copy.merge(records, 4_000);
-            assertThat(copy.job("backup").orElseThrow().toJob(4_000))
+            assertThat(copy.job("backup").orElseThrow().toJob(TimerRecordsTest.LIMITS, 4_000))
                     .isEqualTo(Job.newBuilder()
                             .setName("backup")
                             .setState("running")
@@ -139,7 +139,7 @@ class JobStateTest {
 
     private List<String> states(String time) {
         return table.jobs().stream()
-                .map(job -> job.toJob(at(time)))
+                .map(job -> job.toJob(TimerRecordsTest.LIMITS, at(time)))
                 .map(job -> job.getName() + " " + job.getNode() + " " + job.getState())
                 .toList();
     }
@@ -185,5 +185,18 @@ class JobStateTest {
         reportOn("new", NIGHTLY, "success", "03T02:00:01");
         table.retireHosts("old"::equals, at("03T02:00:20"));
         assertThat(states("03T04:00:00")).containsExactly("backup new ok");
+    }
+
+    @Test
+    void aJobThatReportsItsStartHasDurations() {
+        for (int day = 10; day < 18; day++) {
+            report(NIGHTLY, "start", day + "T02:00:00");
+            report(NIGHTLY, "success", day + (day < 17 ? "T02:10:00" : "T02:00:05"));
+        }
+        JobState job = table.job("backup/db-1").orElseThrow();
+
+        assertThat(job.anomaly(TimerRecordsTest.LIMITS, at("17T03:00:00")))
+                .contains("Job backup on db-1 ended at 02:00 UTC after only 5 seconds; it usually takes 10 minutes");
+        assertThat(job.toJob(TimerRecordsTest.LIMITS, at("17T03:00:00")).getDurationSeconds()).isEqualTo(5);
     }
 }
