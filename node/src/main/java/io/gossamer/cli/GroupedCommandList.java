@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
     private static final int NAME_WIDTH = 13;
     private static final List<String> EVERYDAY = List.of(
-            "status", "alerts", "diagnose", "changes", "programs", "host", "logs", "services", "traces", "targets", "jobs", "nodes");
+            "status", "alerts", "diagnose", "upcoming", "changes", "programs", "host", "logs", "services", "targets", "jobs", "nodes");
     private static final List<String> SETUP = List.of("init", "invite", "receivers", "connect");
 
     private GroupedCommandList() {}

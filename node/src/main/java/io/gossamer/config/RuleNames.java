@@ -65,6 +65,7 @@ public final class RuleNames {
     public static final RuleNames CONFIGURABLE = BUILT_IN.rule("host_disk_full", Map.of("forecast_seconds", SECONDS))
             .rule("host_disk_filling", Map.of("used_ratio", RATIO, "forecast_seconds", SECONDS))
             .rule("host_read_only")
+            .rule("host_array_degraded", Map.of("sustain_seconds", SECONDS))
             .rule("host_memory", Map.of("used_ratio", RATIO, "sustain_seconds", SECONDS))
             .rule("host_oom_kill")
             .rule("host_cpu", Map.of("used_ratio", RATIO, "sustain_seconds", SECONDS))

@@ -343,7 +343,7 @@ final class Modules implements AutoCloseable {
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
         add(new MeshConfigModule(context, replication, membership::view, meshConfig, local, reload::use));
         StatusModule status = add(new StatusModule(context, membership, replication, links, alerting));
-        add(new OverviewModule(context, status, replication, links, targets, alerting, diagnosis));
+        add(new OverviewModule(context, status, replication, links, targets, alerting, diagnosis, hostWatch));
     }
 
     private void register(Lifecycle lifecycle) {

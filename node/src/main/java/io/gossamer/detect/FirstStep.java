@@ -88,6 +88,7 @@ public final class FirstStep {
             case "program_descriptors" -> "Restart " + subject + ", or raise its limit of open files.";
             case "error_flood" -> "Read the log of " + subject + ".";
             case "host_disk_full", "host_disk_filling" -> "Free space on " + subject + ".";
+            case "host_array_degraded" -> "Replace the failed disk of " + subject + ", and check your backups.";
             case "target_down" -> "Check that " + subject + " is running, and read its logs.";
             case "target_unreachable_from" ->
                 "Check the firewalls, routes and DNS of the hosts that cannot reach " + subject + ".";

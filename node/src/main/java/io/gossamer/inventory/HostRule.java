@@ -27,6 +27,7 @@ public enum HostRule {
             "a file system's space or inodes exceed used_ratio, or exceed 75% and will run out within forecast_seconds",
             Map.of("used_ratio", 0.9, "forecast_seconds", 28_800.0)),
     HOST_READ_ONLY("critical", 30, "a file system has turned read-only", Map.of()),
+    HOST_ARRAY_DEGRADED("warning", 30, "an md array or a ZFS pool has lost a disk", Map.of("sustain_seconds", 60.0)),
     HOST_MEMORY(
             "critical",
             60,

@@ -85,6 +85,11 @@ public record HostWatchConfig(
         return lower.substring(at).endsWith(parts[parts.length - 1]);
     }
 
+    /** @param name a mount point, the path of an md array, or the name of a ZFS pool */
+    public boolean watchesMount(String name) {
+        return ignoredMounts.stream().noneMatch(pattern -> matches(pattern, name));
+    }
+
     /** Registers the section. */
     public static final class Provider implements ConfigSection.Provider {
         @Override

@@ -27,6 +27,7 @@ class HelpTest {
                         "Everyday commands:",
                         "  status ",
                         "  alerts ",
+"  upcoming ",
 "  programs ",
 "  targets ",
 "  jobs ",

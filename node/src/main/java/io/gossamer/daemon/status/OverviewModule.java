@@ -1,5 +1,7 @@
 package io.gossamer.daemon.status;
 
+import io.gossamer.time.Clock;
+import io.gossamer.host.watch.HostWatchModule;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.module.NodeContext;
@@ -39,6 +41,8 @@ public final class OverviewModule implements NodeModule {
     private final TargetsModule targets;
     private final AlertingModule alerting;
     private final DiagnosisModule diagnosis;
+    private final HostWatchModule hosts;
+    private final Clock clock;
     private volatile boolean caughtUp;
 
     public OverviewModule(
@@ -48,7 +52,10 @@ public final class OverviewModule implements NodeModule {
             LinksModule links,
             TargetsModule targets,
             AlertingModule alerting,
-            DiagnosisModule diagnosis) {
+            DiagnosisModule diagnosis,
+ HostWatchModule hosts) {
+        this.hosts = hosts;
+ clock = context.clock();
         this.status = status;
         this.replication = replication;
         this.links = new SlowValue<>(
@@ -70,6 +77,8 @@ public final class OverviewModule implements NodeModule {
                         OverviewsGrpc.getTargetOverviewMethod(),
                         Permission.READ,
                         (request, caller) -> targets.targets().thenApply(OverviewMapper::targets));
+        registry.rpcs().async(OverviewsGrpc.getUpcomingMethod(), Permission.READ,
+                (request, caller) -> UpcomingService.list(hosts.risks(), registry.rpcs().reads(), clock.wallMillis()));
         registry.addStatusFields(this::nameWorst);
     }
 

@@ -28,7 +28,7 @@ final class DiskRules {
     private static final double FULL_BYTES = 1L << 30;
     private static final double FULL_INODES = 1_000;
     /** A large volume at 90% has room for a long time, so it warns only by its forecast. */
-    private static final long AMPLE_BYTES = 200L << 30;
+    static final long AMPLE_BYTES = 200L << 30;
     /** Two checks in a row. */
     private static final double FULL_SECONDS = 1;
 

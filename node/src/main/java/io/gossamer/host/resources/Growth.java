@@ -1,5 +1,6 @@
 package io.gossamer.host.resources;
 
+import java.util.stream.IntStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +17,7 @@ final class Growth {
     /** A smaller rise, as a share of what is free, is noise. */
     private static final double FREED_MIN = 0.05;
 
-    private record Point(long nanos, long free) {}
+    record Point(long nanos, long free) {}
 
     final Cycles cycles = new Cycles();
 
@@ -50,22 +51,26 @@ final class Growth {
 
     /** The soonest forecast of any window in which each third used some. The slowest third gives the rate, so a burst gives none. */
     OptionalDouble secondsLeft(long free) {
-        double soonest = Double.POSITIVE_INFINITY;
-        for (int window : WINDOWS) {
-            int first = points.size() - 1 - window;
-            if (first < 0) {
-                continue;
-            }
-            double rate = Double.POSITIVE_INFINITY;
-            for (int third = 0; third < 3; third++) {
-                Point from = points.get(first + third * window / 3);
-                Point to = points.get(first + (third + 1) * window / 3);
-                rate = Math.min(rate, (from.free() - to.free()) * 1e9 / (to.nanos() - from.nanos()));
-            }
-            if (rate > 0 && free / rate <= (double) LOOK_AHEAD * window * STEP_NANOS / 1e9) {
-                soonest = Math.min(soonest, free / rate);
-            }
+        return IntStream.of(WINDOWS)
+                .filter(window -> window < points.size())
+                .mapToObj(window -> secondsLeft(
+                        IntStream.rangeClosed(0, 3)
+                                .mapToObj(third -> points.get(points.size() - 1 - window + third * window / 3))
+                                .toList(),
+                        free,
+                        (double) window * STEP_NANOS / 1e9))
+                .flatMapToDouble(OptionalDouble::stream)
+                .min();
+    }
+
+    /** The forecast of one window, from the four points that bound its thirds. */
+    static OptionalDouble secondsLeft(List<Point> bounds, long free, double windowSeconds) {
+        double rate = Double.POSITIVE_INFINITY;
+        for (int third = 0; third < 3; third++) {
+            Point from = bounds.get(third);
+            Point to = bounds.get(third + 1);
+            rate = Math.min(rate, (from.free() - to.free()) * 1e9 / (to.nanos() - from.nanos()));
         }
-        return Double.isInfinite(soonest) ? OptionalDouble.empty() : OptionalDouble.of(soonest);
+        return rate > 0 && free / rate <= LOOK_AHEAD * windowSeconds ? OptionalDouble.of(free / rate) : OptionalDouble.empty();
     }
 }

@@ -38,6 +38,8 @@ public final class ResourceWatcher {
     /** Shorter than the grace of a crashed server, so that a full disk is known before the crash that it causes. */
     private static final long CHECK_NANOS = Duration.ofMillis(3_500).toNanos();
 
+    private static final long ARRAYS_NANOS = Duration.ofSeconds(15).toNanos();
+
     private static final int SAMPLED_MOUNTS_MAX = 8;
     /** An ended process is taken for an OOM victim only if it was at least this large. */
     private static final long VICTIM_BYTES_MIN = 256 << 20;
@@ -58,6 +60,8 @@ public final class ResourceWatcher {
     private final Map<String, Set<Integer>> ownersByMount = new HashMap<>();
     private List<HostCondition> raised = List.of();
     private long checkedNanos;
+    private Map<String, String> degraded = Map.of();
+    private long arraysDueNanos;
     private volatile List<MountSample> mountSamples = List.of();
     private volatile List<String> problems = List.of();
 
@@ -90,6 +94,7 @@ public final class ResourceWatcher {
         clockCheck = new ClockCheck(
                 ProcFiles.numberAfter(proc.text("self/status"), "Seccomp:").orElse(1) == 0);
         checkedNanos = clock.monotonicNanos() - CHECK_NANOS;
+        arraysDueNanos = checkedNanos;
     }
 
     private final class ProgramCulprits implements Culprits {
@@ -162,6 +167,7 @@ public final class ResourceWatcher {
                     now,
                     clock.wallMillis());
             judgeClock(config);
+            judgeArrays(config, now);
             raised = conditions.end();
             ownersByMount
                     .keySet()
@@ -178,10 +184,9 @@ public final class ResourceWatcher {
     }
 
     private void judgeMounts(GossamerConfig config, long now) throws InterruptedException {
-        List<String> ignored = config.section(HostWatchConfig.SECTION).ignoredMounts();
         List<MountSample> sampled = new ArrayList<>();
         Predicate<Mount> watched =
-                mount -> ignored.stream().noneMatch(pattern -> HostWatchConfig.matches(pattern, mount.path()));
+                mount -> config.section(HostWatchConfig.SECTION).watchesMount(mount.path());
         String mountinfo = Mount.below(root, proc.text("self/mountinfo"));
         Collection<Mounts.State> states = mounts.check(mountinfo, now);
         cycles.update(states, now);
@@ -220,6 +225,29 @@ public final class ResourceWatcher {
         problems = mountinfo.isEmpty() && root.getNameCount() > 0
                 ? List.of("Nothing is mounted at " + root + ", so no file system is watched. Check host.root.")
                 : mounts.problems(watched);
+    }
+
+    private void judgeArrays(GossamerConfig config, long now) {
+        if (now - arraysDueNanos >= 0) {
+            arraysDueNanos = now + ARRAYS_NANOS;
+            degraded = DiskArrays.degraded(proc);
+        }
+        HostRule rule = HostRule.HOST_ARRAY_DEGRADED;
+        degraded.forEach((id, trouble) -> {
+            if (config.section(HostWatchConfig.SECTION).watchesMount(id)) {
+                String subject = id + " on " + node;
+                conditions.holds(
+                        rule,
+                        id,
+                        rule.parameter(config, "sustain_seconds"),
+                        () -> rule.condition(id, subject, (id.startsWith("/") ? "The array " : "The ZFS pool ") + subject + " " + trouble));
+            }
+        });
+    }
+
+    /** The conditions of the latest check that are raised. */
+    public List<HostCondition> raised() {
+        return raised;
     }
 
     private void judgeClock(GossamerConfig config) {

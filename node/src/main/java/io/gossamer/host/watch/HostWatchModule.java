@@ -1,5 +1,11 @@
 package io.gossamer.host.watch;
 
+import io.gossamer.storage.StorageException;
+import io.gossamer.host.resources.Forecasts;
+import io.gossamer.inventory.RiskKind;
+import io.gossamer.proto.OverviewsGrpc;
+import io.gossamer.proto.HostRisksReply;
+import io.gossamer.proto.UpcomingRequest;
 import io.gossamer.host.programs.TimerState;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.events.Topic;
@@ -97,6 +103,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     private final ChangeLog changes;
     private final boolean enabled;
     private final HostQuery<ProgramsRequest, HostPrograms> query;
+    private final HostQuery<UpcomingRequest, HostRisksReply> risks;
     private final ProgramDirectory directory;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(HostWatchModule::newThread);
@@ -140,6 +147,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
                 && context.config().section(HostsConfig.SECTION).enabled()
                 && System.getProperty("os.name", "").equals("Linux");
         query = new HostQuery<>(membership, HostWatchGrpc.getLocalProgramsMethod(), this::localPrograms);
+        risks = new HostQuery<>(membership, OverviewsGrpc.getHostRisksMethod(), request -> localRisks());
         directory = new ProgramDirectory(
                 context.clock(),
                 () -> programs(ProgramsRequest.newBuilder().setConnections(true).build()));
@@ -149,6 +157,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     public void register(Registry registry) {
         RpcRegistry rpcs = registry.rpcs();
         query.register(rpcs);
+        risks.register(rpcs);
         alerts.findClientsWith((node, condition) -> directory.map().thenApply(map -> map.clientsOf(node, condition)));
         rpcs.async(HostWatchGrpc.getProgramsMethod(), Permission.READ, (request, caller) -> programs(request));
         rpcs.async(HostWatchGrpc.getForgetProgramMethod(), Permission.OPERATE, (request, caller) -> forget(request));
@@ -427,6 +436,42 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         return onThread(programs -> annotator.apply(programs.list(request)).toBuilder()
                 .addAllAddresses(request.getConnections() ? ownAddresses() : List.of())
                 .build());
+    }
+
+    /** What will need attention on each host. */
+    public CompletableFuture<HostQuery.Replies<HostRisksReply>> risks() {
+        return risks.askAll(UpcomingRequest.getDefaultInstance());
+    }
+
+    private CompletableFuture<HostRisksReply> localRisks() {
+        GossamerConfig config = context.config();
+        String node = config.node().name();
+        HostWatchConfig watch = config.section(HostWatchConfig.SECTION);
+        HostRisksReply.Builder reply = HostRisksReply.newBuilder();
+        if (!enabled) {
+            return CompletableFuture.completedFuture(reply.addRisks(RiskKind.UNWATCHED
+                            .of(node, "host", "That needs Linux, host.enabled and host.watch.")
+                            .setSummary("The disks and programs of " + node + " are not watched"))
+                    .build());
+        }
+        return onThread(programs -> HostRisks.present(
+                        node,
+                        running().map(all -> all.resources().raised()).orElse(List.of()),
+                        programs.list(ProgramsRequest.getDefaultInstance()).getProgramsList(),
+                        watch))
+                .thenCompose(present -> context.scheduler().readers().submit(() -> {
+                    long now = context.clock().wallMillis();
+                    ProcFiles.numberAfter(new ProcFiles(config.section(HostsConfig.SECTION).procfs()).text("stat"), "btime")
+                            .ifPresent(boot -> HostRisks.reboot(node, root(), 1000 * boot, now).ifPresent(reply::addRisks));
+                    try {
+                        return reply.addAllRisks(present)
+                                .addAllRisks(new Forecasts(node, range -> hosts.readWithPrograms(range, 0), now)
+                                        .risks(watch::watchesMount, HostRule.HOST_DISK_FILLING.parameter(config, "used_ratio")))
+                                .build();
+                    } catch (StorageException e) {
+                        throw new CallFailure(CallFailure.Kind.UNAVAILABLE, "failed to read host history: " + e.getMessage(), "see the node's log", e);
+                    }
+                }));
     }
 
     private static List<String> ownAddresses() {
