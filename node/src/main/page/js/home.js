@@ -14,6 +14,7 @@ import { Term } from "./terms.js";
 import { rangeOf } from "./time-range.js";
 import { ServiceCharts } from "./tracing/service-charts.js";
 import { FAILING_RATIO, Service, accuracyMark } from "./tracing/shared.js";
+import { Upcoming } from "./upcoming.js";
 import { verdictOf } from "./verdict.js";
 import { clock, count, duration, percent, roundTrip } from "./words.js";
 
@@ -47,6 +48,7 @@ export default function Home({ query }) {
     </div>
     <div class="glance">
       <div class="stack">
+        <${Upcoming} />
         ${charted && html`<${Card} title=${html`<${Service} name=${charted} />`}><${ServiceCharts} service=${charted} range=${rangeOf(query)} /><//>`}
         <${Resolved} entries=${reply.resolved} />
       </div>

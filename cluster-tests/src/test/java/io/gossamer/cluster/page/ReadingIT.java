@@ -328,6 +328,42 @@ final class ReadingIT {
     }
 
     @Test
+    void aHostShowsWhoUsedMostAndWhatHasGrown() throws IOException {
+        browser.script("""
+                const sample = (name, cpuSeconds, megabytes) => ({ name, cpuSeconds, memoryBytes: String(megabytes * 1e6), restarts: 0 });
+                const steps = [3, 2, 1].map((age) => ({ start: new Date(Date.now() - age * 60000).toISOString(), seconds: 60,
+                  programs: [sample("<b>backup</b>", 30, 10), sample("shop", 6, 500 - 100 * age)] }));
+                replies["program-usage"] = (real) => ({ ...real, hosts: [{ ...real.hosts[0], steps, programs: [
+                  { sum: { ...sample("<b>backup</b>", 90, 10), readBytes: "2000000000", writtenBytes: "0" }, cpuCores: 0.5 },
+                  { sum: sample("shop", 18, 300), cpuCores: 0.1, memoryGrowthBytes: "200000000" }] }] });
+                """);
+        browser.go("#/node/n1");
+        expect(texts("#usage td"), "<b>backup</b>|50%|10 MB|–|2.00 GB|–|0|shop|10%|300 MB|+200 MB|–|–|0");
+        browser.size(390, 800);
+        browser.click("[data-figure=Growth]");
+        expect(texts("#usage td:first-child"), "shop|<b>backup</b>");
+        expectText("#usage figure", "shop");
+        expect("document.querySelector('#usage table').getBoundingClientRect().right <= innerWidth", true);
+        expect("document.documentElement.scrollWidth <= innerWidth", true);
+        picture("usage-phone");
+    }
+
+    @Test
+    void homeListsWhatWillNeedAttention() throws IOException {
+        browser.script("""
+                const disk = { kind: "disk", node: "n1", summary: "/srv/" + "long".repeat(20) + " is 70% full", step: "Run `df`.", due: new Date(Date.now() + 12 * 864e5).toISOString() };
+                replies.upcoming = (real) => ({ ...real, risks: [disk, ...real.risks] });
+                """);
+        browser.size(390, 800);
+        browser.go("#/");
+        expectText("#upcoming li:first-child", "in 12 days");
+        expectText("#upcoming", "The disks and programs of n1 are not watched");
+        expect(texts("#upcoming a[href*=receivers]"), "Alerts reach nobody, because there is no receiver");
+        expect("document.documentElement.scrollWidth <= innerWidth", true);
+        picture("upcoming-phone");
+    }
+
+    @Test
     void theTimelineHasItsTextOnAPhone() throws IOException {
         browser.script("""
                 replies.incidents = () => ({ incidents: [{ id: "a", severity: "critical", subject: "checkout-service-eu", summary: "Half of its requests fail", firingAt: new Date().toISOString() }] });

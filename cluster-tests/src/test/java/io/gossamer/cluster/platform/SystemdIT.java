@@ -57,7 +57,7 @@ class SystemdIT {
                 END
                 gossamer init
                 # The machine's other tests share its counter of OOM kills.
-                echo 'alerting: {receivers: [{name: ops, type: webhook, url: "%s"}], rules: {host_oom_kill: {enabled: false}}}' >>/etc/gossamer/gossamer.yaml
+                echo 'alerting: {receivers: [{name: ops, type: webhook, url: "%s"}], rules: {host_oom_kill: {enabled: false}, job_unusual: {parameters: {runs_min: 3, longer_seconds: 4}}}}' >>/etc/gossamer/gossamer.yaml
                 systemctl enable --now gossamer-logs.socket gossamer
                 until [ -e /run/gossamer/reloadable ]; do systemctl reload gossamer; sleep 0.2; done
                 systemctl reload gossamer
@@ -83,9 +83,20 @@ class SystemdIT {
                 printf '[Timer]\\nOnActiveSec=1\\nAccuracySec=1\\n' >/etc/systemd/system/dump.timer
                 install -d -m 700 /var/log/ledger
                 unit ledger '(umask 077; while sleep 1; do echo the books are closed >>/var/log/ledger/app.log; done) & exec perl -e sleep'
-                systemctl start worker dump.timer ledger
+                unit nightly '. /run/tonight; echo saved 12 files, 0 errors' Type=oneshot
+                echo 'for i in 1 2 3; do sh -c :; done' >/run/tonight
+                printf '[Timer]\\nOnCalendar=2090-01-01 02:00\\n' >/etc/systemd/system/nightly.timer
+                unit crunch 'while :; do head -c 20M /dev/zero | sha1sum; sleep 1; done >/dev/null'
+                touch /run/reboot-required
+                systemctl start worker dump.timer ledger nightly.timer crunch
                 fallocate -l 8M /home/big
                 """);
+        host.await(60, "gossamer token create test --role admin >/root/token && echo created", "created");
+        host.await(60, api("jobs"), "nightly.timer");
+        for (int run = 1; run <= 3; run++) {
+            host.sh("systemctl start nightly");
+            host.await(60, api("jobs") + " | grep -o durationSeconds | echo $(wc -l) figures", (run + 1) + " figures");
+        }
         assertThat(host.sh("gossamer status || true")).contains("Cannot reach the file system /srv/private/data");
         assertThat(host.awaitPages(
                         120,
@@ -99,6 +110,80 @@ class SystemdIT {
         assertThat(host.sh("gossamer programs || true")).containsPattern("old.service +failed, ignored");
         host.await(60, "gossamer logs books", "the books are closed");
         assertThat(host.sh("systemctl show -P NRestarts gossamer")).isEqualTo("0");
+
+        checkTimersAreJobs();
+        checkWhatProgramsUsed();
+        checkWhatIsUpcoming();
+        checkInitAsksForAReceiver();
+    }
+
+    /** It starts much faster than the command line. */
+    private static String api(String path) {
+        return "curl -sk -H \"Authorization: Bearer $(cat /root/token)\" 'https://127.0.0.1:7405/api/v1/" + path + "'";
+    }
+
+    private void checkTimersAreJobs() throws IOException {
+        host.sh("echo 'timeout 7 sh -c \"while :; do :; done\"' >/run/tonight; systemctl start nightly");
+        host.awaitPages(60, List.of("job_unusual: Job nightly.timer on db-1 ended" + AT + " after [78] seconds; it usually takes less than a second"));
+        host.sh("echo 'cp /etc/missing /tmp/password=hunter2secret' >/run/tonight; systemctl start nightly");
+        host.await(60, api("jobs"), "logged a new error");
+
+        String jobs = host.sh("gossamer jobs || true");
+        System.out.println(jobs);
+        assertThat(jobs)
+                .containsPattern("nightly.timer +unusual +OnCalendar=2090-01-01 02:00:00 +db-1")
+                .containsPattern("dump.timer +failed +OnActiveSec=1s")
+                .contains("cp: cannot stat")
+                .doesNotContain("apt-daily", "fstrim");
+    }
+
+    private void checkWhatProgramsUsed() throws IOException {
+        host.await(60, api("program-usage?node=db-1"), "\"nightly\"");
+        String usage = host.sh("gossamer programs db-1 --since 1h");
+        System.out.println(usage);
+        assertThat(usage)
+                .as("processes that live for milliseconds count under their unit")
+                .containsPattern("db-1 +crunch +[1-9][\\d.]*%")
+                .containsPattern("db-1 +nightly +(0\\.)?[1-9][\\d.]*%")
+                .containsPattern("Most memory: gossamer")
+                .doesNotContain("sha1sum");
+        assertThat(host.sh("gossamer promql 'max_over_time(gossamer_program_cpu_cores[1h]) > 0.005'"))
+                .contains("crunch");
+    }
+
+    private void checkWhatIsUpcoming() throws IOException {
+        host.sh("""
+                cd /opt
+                openssl req -x509 -newkey rsa:2048 -nodes -days 20 -subj /CN=shop -keyout shop.key -out shop.crt 2>/dev/null
+                systemd-run -q openssl s_server -accept 127.0.0.1:8443 -key /opt/shop.key -cert /opt/shop.crt -www
+                gossamer targets add tls://127.0.0.1:8443 --name shop --every 1s --any-certificate
+                """);
+        host.await(60, api("upcoming"), "certificate of shop");
+        String upcoming = host.sh("gossamer upcoming || echo exit $?");
+        System.out.println(upcoming);
+        assertThat(upcoming)
+                .containsSubsequence(
+                        "Now",
+                        "/home on db-1 is 100% full",
+                        "dump.service on db-1 failed",
+                        "old.service on db-1 has failed",
+                        "Job nightly.timer on db-1 succeeded",
+                        "In about 20 days",
+                        "The certificate of shop expires",
+                        "db-1 needs a reboot",
+                        "exit 1")
+                .doesNotContain("Job dump.timer", "were not checked");
+    }
+
+    private void checkInitAsksForAReceiver() throws IOException {
+        String output = host.sh("""
+                systemctl stop gossamer crunch
+                rm -rf /var/lib/gossamer/* /etc/gossamer/gossamer.yaml
+                printf 'gotify\\n%s\\nA1b2C3\\n' | script -qec 'gossamer init --service --no-calls' /dev/null
+                gossamer config show
+                """.formatted(SystemdHost.WEBHOOK));
+        System.out.println(output);
+        assertThat(output).containsSubsequence("Where should alerts go?", "A test message was delivered.", "type: gotify");
     }
 
     @Test

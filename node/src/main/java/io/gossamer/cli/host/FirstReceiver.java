@@ -1,5 +1,7 @@
 package io.gossamer.cli.host;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import io.gossamer.cli.exit.ExitCode;
 import com.google.gson.JsonObject;
 import io.gossamer.cli.client.MeshClient;
@@ -15,7 +17,6 @@ import io.gossamer.proto.TestReceiverReply;
 import io.gossamer.proto.TestReceiverRequest;
 import io.gossamer.text.Escape;
 import java.io.Console;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -69,7 +70,7 @@ record FirstReceiver(String name, JsonObject settings) {
 
     /** Asks until the answers are valid. Empty if the person declines, or there is no terminal. */
     @SuppressWarnings("SystemConsoleNull")
-    static Optional<FirstReceiver> ask(Terminal terminal) throws IOException, InterruptedException {
+    static Optional<FirstReceiver> ask(Terminal terminal) {
         Console console = terminal.interactive() ? System.console() : null;
         if (console == null || !console.isTerminal()) {
             return Optional.empty();
@@ -79,9 +80,13 @@ record FirstReceiver(String name, JsonObject settings) {
         while (true) {
             console.printf("%nWhere should alerts go? One of %s.%nType its name, or press Enter to skip: ", types)
                     .flush();
-            String type = awaitInput() ? read(console, false).toLowerCase(Locale.ROOT) : "";
+            String type = CompletableFuture.supplyAsync(() -> read(console, false), Thread::startVirtualThread)
+                    .completeOnTimeout("", ANSWER_WAIT.toSeconds(), TimeUnit.SECONDS)
+                    .join()
+                    .toLowerCase(Locale.ROOT);
             if (type.isEmpty()) {
-                console.printf("%n%s%n", ADD_LATER).flush();
+                // A read that has timed out still holds the console.
+ terminal.out().println("\n" + ADD_LATER);
                 return Optional.empty();
             }
             Optional<Choice> choice =
@@ -100,17 +105,6 @@ record FirstReceiver(String name, JsonObject settings) {
                                 "%s%n", Escape.line(problem.substring(Math.max(0, problem.indexOf(KEY))))));
             }
         }
-    }
-
-    private static boolean awaitInput() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + ANSWER_WAIT.toNanos();
-        while (System.in.available() == 0) {
-            if (System.nanoTime() - deadline > 0) {
-                return false;
-            }
-            Thread.sleep(50);
-        }
-        return true;
     }
 
     private static FirstReceiver fill(Choice choice, Console console) {

@@ -9,7 +9,7 @@ import io.gossamer.proto.HostSample;
 import io.gossamer.proto.MountSample;
 import io.gossamer.proto.ProgramSample;
 import io.gossamer.proto.Risk;
-import io.gossamer.storage.StorageException;
+import io.gossamer.storage.database.StorageException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.gossamer.host.watch;
 
-import io.gossamer.storage.StorageException;
+import io.gossamer.storage.database.StorageException;
 import io.gossamer.host.resources.Forecasts;
 import io.gossamer.inventory.RiskKind;
 import io.gossamer.proto.OverviewsGrpc;

@@ -4,7 +4,7 @@ import io.gossamer.history.hosts.ProgramSamples;
 import io.gossamer.promql.model.Labels;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.ProgramSample;
-import io.gossamer.storage.StorageException;
+import io.gossamer.storage.database.StorageException;
 import io.gossamer.time.Clock;
 import java.util.HashSet;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.Risk;
-import io.gossamer.storage.StorageException;
+import io.gossamer.storage.database.StorageException;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 import org.jspecify.annotations.NullMarked;
