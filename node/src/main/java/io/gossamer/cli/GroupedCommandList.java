@@ -14,7 +14,18 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
     private static final int NAME_WIDTH = 13;
     private static final List<String> EVERYDAY = List.of(
-            "status", "alerts", "diagnose", "upcoming", "changes", "programs", "host", "logs", "services", "targets", "jobs", "nodes");
+            "status",
+            "alerts",
+            "diagnose",
+            "upcoming",
+            "changes",
+            "programs",
+            "host",
+            "logs",
+            "services",
+            "targets",
+            "jobs",
+            "nodes");
     private static final List<String> SETUP = List.of("init", "invite", "receivers", "connect");
 
     private GroupedCommandList() {}
@@ -46,7 +57,8 @@ final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
         }
         return heading(help, "Everyday commands")
                 + everyday
- + heading(help, "Setting up") + setup
+                + heading(help, "Setting up")
+                + setup
                 + heading(help, "Groups, as in `gossamer nodes drain`")
                 + nouns
                 + heading(help, "Other commands")

@@ -93,7 +93,17 @@ public final class RuleNames {
             .rule("workload_node_not_ready", Map.of("sustain_seconds", SECONDS))
             .rule("job_missed")
             .rule("job_failed")
-            .rule("job_unusual", Map.of("factor", new Parameter(1.1, 1_000), "longer_seconds", SECONDS, "shorter_seconds", SECONDS, "runs_min", new Parameter(1, 7)));
+            .rule(
+                    "job_unusual",
+                    Map.of(
+                            "factor",
+                            new Parameter(1.1, 1_000),
+                            "longer_seconds",
+                            SECONDS,
+                            "shorter_seconds",
+                            SECONDS,
+                            "runs_min",
+                            new Parameter(1, 7)));
 
     /** The rules about hosts, programs and jobs. */
     public static final Set<String> OF_HOSTS = CONFIGURABLE.names().stream()

@@ -243,7 +243,8 @@ final class Modules implements AutoCloseable {
         WorkloadsModule workloads =
                 add(new WorkloadsModule(context, membership, alerting.detectors(), kubernetes, docker));
         add(observer);
-        JobsModule jobs = add(new JobsModule(context, membership, replication, alerting.detectors(), telemetry::requireSender));
+        JobsModule jobs =
+                add(new JobsModule(context, membership, replication, alerting.detectors(), telemetry::requireSender));
         hostWatch.timers().subscribe(jobs::updateTimers);
 
         TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));

@@ -22,6 +22,10 @@ public enum RiskKind {
 
     /** Starts a risk of this kind. */
     public Risk.Builder of(String node, String subject, String step) {
-        return Risk.newBuilder().setKind(label()).setNode(node).setSubject(subject).setStep(step);
+        return Risk.newBuilder()
+                .setKind(label())
+                .setNode(node)
+                .setSubject(subject)
+                .setStep(step);
     }
 }

@@ -1,6 +1,5 @@
 package io.gossamer.metrics;
 
-import io.gossamer.metrics.builtin.ProgramSource;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.ControlView;
@@ -21,6 +20,7 @@ import io.gossamer.inventory.targets.ScrapeRegistry;
 import io.gossamer.metrics.builtin.HostSource;
 import io.gossamer.metrics.builtin.LinkSource;
 import io.gossamer.metrics.builtin.NodeSource;
+import io.gossamer.metrics.builtin.ProgramSource;
 import io.gossamer.metrics.copy.CopiedSeries;
 import io.gossamer.metrics.copy.LostTargets;
 import io.gossamer.metrics.copy.SeriesFeed;

@@ -1,6 +1,5 @@
 package io.gossamer.cluster.notify;
 
-import io.gossamer.notify.template.MessageModel;
 import static io.gossamer.cluster.notify.ConfiguredReceiver.DELIVERED;
 import static io.gossamer.cluster.notify.ConfiguredReceiver.alert;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -16,6 +15,7 @@ import io.gossamer.notify.Notifier;
 import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.NotifyDriver;
 import io.gossamer.notify.template.JsonValues;
+import io.gossamer.notify.template.MessageModel;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Url;
 import jakarta.mail.internet.MimeUtility;
@@ -87,10 +87,14 @@ class HttpReceiversTest {
     void aPhoneGetsAPriorityBySeverityAndAQuietResolution(String type, String priorities) throws Exception {
         try (Notifier notifier = ConfiguredReceiver.of("type: " + type + ", url: '" + sink.url() + "/topic'")) {
             for (String severity : List.of("critical", "warning", "info")) {
-                notifier.send(alert("firing", "db1").toBuilder().setSeverity(severity).build()).join();
+                notifier.send(alert("firing", "db1").toBuilder()
+                                .setSeverity(severity)
+                                .build())
+                        .join();
             }
             notifier.send(alert("resolved", "db1")).join();
-            notifier.send(alert("resolved", "db1").toBuilder().setLapsed(true).build()).join();
+            notifier.send(alert("resolved", "db1").toBuilder().setLapsed(true).build())
+                    .join();
         }
         assertThat(sink.accepted("/"))
                 .extracting(request -> request.json().get("priority").toString())
@@ -101,7 +105,8 @@ class HttpReceiversTest {
 
     @Test
     void anEmergencyAtPushoverSaysHowLongToRepeat() throws Exception {
-        ConfiguredReceiver.send("type: pushover, token: t, user_key: u, priorities: {critical: 2}, url: '" + sink.url() + "'");
+        ConfiguredReceiver.send(
+                "type: pushover, token: t, user_key: u, priorities: {critical: 2}, url: '" + sink.url() + "'");
 
         assertThat(sink.accepted("/").get(0).body()).contains("\"priority\":2", "\"retry\":60", "\"expire\":3600");
     }

@@ -1,27 +1,27 @@
 package io.gossamer.cluster.notify;
 
-import io.gossamer.proto.AlertNotification;
-import io.gossamer.notify.Notifier;
-import io.gossamer.notify.Message;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.gossamer.cluster.Command;
-import io.gossamer.cluster.ClusterTest;
-import com.google.gson.JsonObject;
 import static io.gossamer.cluster.notify.NotifyingNode.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.gossamer.cluster.ClusterTest;
+import io.gossamer.cluster.Command;
 import io.gossamer.cluster.FreePorts;
+import io.gossamer.notify.Message;
+import io.gossamer.notify.Notifier;
+import io.gossamer.proto.AlertNotification;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,7 +108,8 @@ class ReceiverProgramsIT {
         Path answers = programs.write("answers", "pigeon\nntfy\n" + server + "\nntfy\n" + server + "/open-topic\n");
 
         assertThat(sh("script -qec '" + init + "' /dev/null <" + answers))
-                .containsSubsequence("Where should alerts go?", "none of these", "must end in a topic", "Added the receiver");
+                .containsSubsequence(
+                        "Where should alerts go?", "none of these", "must end in a topic", "Added the receiver");
         assertThat(sh(init)).contains("Nothing changed");
         assertThat(sh(init + "-2")).doesNotContain("Where should");
 
@@ -117,10 +118,11 @@ class ReceiverProgramsIT {
                 .findFirst()
                 .orElseThrow()
                 .replace("}]", "}, {name: closed, type: ntfy, alerts: false, url: '" + server + "/closed-topic'}]"));
-        Callable<List<JsonObject>> messages = () -> programs.run("/usr/bin/curl", "-sS", server + "/open-topic/json?poll=1")
-                .lines()
-                .map(line -> JsonParser.parseString(line).getAsJsonObject())
-                .toList();
+        Callable<List<JsonObject>> messages =
+                () -> programs.run("/usr/bin/curl", "-sS", server + "/open-topic/json?poll=1")
+                        .lines()
+                        .map(line -> JsonParser.parseString(line).getAsJsonObject())
+                        .toList();
         NODE.fire("база");
         eventually(() -> assertThat(messages.call()).hasSize(1));
         NODE.fire();
@@ -136,12 +138,15 @@ class ReceiverProgramsIT {
         eventually(() -> assertThat(messages.call()).hasSize(4));
 
         List<JsonObject> all = messages.call();
-        System.out.println(all.subList(0, 3));
-        assertThat(all).extracting(message -> message.get("priority").getAsInt()).containsExactly(5, 2, 3, 5);
+        assertThat(all)
+                .extracting(message -> message.get("priority").getAsInt())
+                .containsExactly(5, 2, 3, 5);
         assertThat(all).noneMatch(message -> message.has("attachment"));
         assertThat(all.getFirst().get("title").getAsString()).contains("база");
         assertThat(all.getFirst().get("click").getAsString()).contains("/#/incident/");
-        assertThat(NODE.cli(1, "receivers", "test", "closed")).contains("HTTP 403").doesNotContain("closed-topic");
+        assertThat(NODE.cli(1, "receivers", "test", "closed"))
+                .contains("HTTP 403")
+                .doesNotContain("closed-topic");
     }
 
     private static String sh(String script) throws IOException {

@@ -345,6 +345,7 @@ final class ReadingIT {
         expectText("#usage figure", "shop");
         expect("document.querySelector('#usage table').getBoundingClientRect().right <= innerWidth", true);
         expect("document.documentElement.scrollWidth <= innerWidth", true);
+        browser.script("document.querySelector('#usage').scrollIntoView({ block: 'center' })");
         picture("usage-phone");
     }
 
@@ -360,6 +361,7 @@ final class ReadingIT {
         expectText("#upcoming", "The disks and programs of n1 are not watched");
         expect(texts("#upcoming a[href*=receivers]"), "Alerts reach nobody, because there is no receiver");
         expect("document.documentElement.scrollWidth <= innerWidth", true);
+        browser.script("document.querySelector('#upcoming').scrollIntoView({ block: 'center' })");
         picture("upcoming-phone");
     }
 

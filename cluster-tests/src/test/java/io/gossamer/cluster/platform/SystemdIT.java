@@ -124,7 +124,10 @@ class SystemdIT {
 
     private void checkTimersAreJobs() throws IOException {
         host.sh("echo 'timeout 7 sh -c \"while :; do :; done\"' >/run/tonight; systemctl start nightly");
-        host.awaitPages(60, List.of("job_unusual: Job nightly.timer on db-1 ended" + AT + " after [78] seconds; it usually takes less than a second"));
+        host.awaitPages(
+                60,
+                List.of("job_unusual: Job nightly.timer on db-1 ended" + AT
+                        + " after [78] seconds; it usually takes less than a second"));
         host.sh("echo 'cp /etc/missing /tmp/password=hunter2secret' >/run/tonight; systemctl start nightly");
         host.await(60, api("jobs"), "logged a new error");
 
@@ -183,7 +186,8 @@ class SystemdIT {
                 gossamer config show
                 """.formatted(SystemdHost.WEBHOOK));
         System.out.println(output);
-        assertThat(output).containsSubsequence("Where should alerts go?", "A test message was delivered.", "type: gotify");
+        assertThat(output)
+                .containsSubsequence("Where should alerts go?", "A test message was delivered.", "type: gotify");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.gossamer.alerting.config;
 
-import io.gossamer.notify.web.PushNotifier;
 import io.gossamer.config.ConfigValues;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.RawValue;
@@ -23,6 +22,7 @@ import io.gossamer.notify.web.ChatNotifier;
 import io.gossamer.notify.web.GroupWebhookNotifier;
 import io.gossamer.notify.web.Heartbeat;
 import io.gossamer.notify.web.PagerDutyNotifier;
+import io.gossamer.notify.web.PushNotifier;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

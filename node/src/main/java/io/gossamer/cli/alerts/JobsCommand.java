@@ -57,7 +57,9 @@ public final class JobsCommand extends ReadVerb<JobsReply> {
 
     @Override
     protected void page(JobsReply reply, Page page) {
-        Table table = new Table().left("JOB", "STATE", "SCHEDULE", "NODE", "FINISHED", "DEADLINE").right("TOOK", "USUAL");
+        Table table = new Table()
+                .left("JOB", "STATE", "SCHEDULE", "NODE", "FINISHED", "DEADLINE")
+                .right("TOOK", "USUAL");
         for (Job job : reply.getJobsList()) {
             table.row(
                     Cell.of(job.getName()),

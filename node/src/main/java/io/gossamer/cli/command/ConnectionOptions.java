@@ -110,6 +110,11 @@ public final class ConnectionOptions {
     /** The daemon on this host that uses {@code config}, whatever other one the environment names. */
     public static MeshClient toLocalDaemon(Terminal terminal, Path config) {
         return new ConnectionOptions()
-                .connect(new Terminal(terminal.out(), terminal.err(), Map.of("GOSSAMER_CONFIG", config.toString()), false, terminal.now()));
+                .connect(new Terminal(
+                        terminal.out(),
+                        terminal.err(),
+                        Map.of("GOSSAMER_CONFIG", config.toString()),
+                        false,
+                        terminal.now()));
     }
 }

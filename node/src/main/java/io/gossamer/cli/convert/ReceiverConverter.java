@@ -104,7 +104,8 @@ record ReceiverConverter(Fields global, Conversion out) {
     static Fields withoutFiles(Fields receiver) {
         Fields checked = receiver.copy();
         checked.take("ca_file");
-        for (String field : List.of("url", "password", "bearer_token", "routing_key", "bot_token", "token", "user_key")) {
+        for (String field :
+                List.of("url", "password", "bearer_token", "routing_key", "bot_token", "token", "user_key")) {
             checked.take(field + "_file")
                     .ifPresent(file -> checked.put(
                             field,

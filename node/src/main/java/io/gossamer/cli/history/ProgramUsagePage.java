@@ -88,7 +88,8 @@ final class ProgramUsagePage {
                 page.line(host.getNode() + " does not answer. This is its copy on " + host.getCopyOn() + ".");
             }
             if (host.getProgramsCount() == 0) {
-                page.line(host.getNode() + " has no samples of programs in this range. With host.watch, it takes one a minute.");
+                page.line(host.getNode()
+                        + " has no samples of programs in this range. With host.watch, it takes one a minute.");
             }
         }
         Words.unreached(reply.getUnreachedList(), page);
@@ -101,10 +102,11 @@ final class ProgramUsagePage {
             ToDoubleFunction<ProgramTotals> amount,
             Function<ProgramTotals, String> words) {
         rows.stream()
-                .filter(row -> amount.applyAsDouble(row) > 0 && !row.getSum().getName().equals("(other)"))
+                .filter(row ->
+                        amount.applyAsDouble(row) > 0 && !row.getSum().getName().equals("(other)"))
                 .max(Comparator.comparingDouble(amount))
-                .ifPresent(row ->
-                        page.line(title + ": " + row.getSum().getName() + " on " + row.getNode() + ", " + words.apply(row)));
+                .ifPresent(row -> page.line(
+                        title + ": " + row.getSum().getName() + " on " + row.getNode() + ", " + words.apply(row)));
     }
 
     private static double io(ProgramTotals row) {

@@ -1,18 +1,12 @@
 package io.gossamer.cli.history;
 
-import picocli.CommandLine.Mixin;
-import java.time.Instant;
-import java.time.Duration;
-import io.gossamer.proto.ProgramUsageReply;
-import io.gossamer.proto.ProgramUsageRequest;
-import io.gossamer.proto.HostsGrpc;
-import io.gossamer.cli.exit.CommandException;
-import io.gossamer.cli.command.RangeOptions;
 import com.google.protobuf.Message;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ChangeVerb;
+import io.gossamer.cli.command.RangeOptions;
 import io.gossamer.cli.command.ReadVerb;
 import io.gossamer.cli.command.TopLevel;
+import io.gossamer.cli.exit.CommandException;
 import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.cli.output.Cell;
 import io.gossamer.cli.output.Csv;
@@ -27,11 +21,16 @@ import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ForgetProgramRequest;
 import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.HostWatchGrpc;
+import io.gossamer.proto.HostsGrpc;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramCall;
 import io.gossamer.proto.ProgramListener;
+import io.gossamer.proto.ProgramUsageReply;
+import io.gossamer.proto.ProgramUsageRequest;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.proto.ProgramsRequest;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +40,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -57,7 +57,7 @@ import picocli.CommandLine.Parameters;
             "Exit code 1: a server is down or failing.",
             "",
             "Example: gossamer programs db-1 --all",
-"Example: gossamer programs db-1 --since 12h"
+            "Example: gossamer programs db-1 --since 12h"
         },
         subcommands = ProgramsCommand.Forget.class)
 public final class ProgramsCommand extends ReadVerb<Message> {
@@ -77,10 +77,12 @@ public final class ProgramsCommand extends ReadVerb<Message> {
     protected Message fetch(MeshClient mesh) {
         if (range.hasSince() || range.hasUntil()) {
             if (connections) {
-                throw new CommandException(ExitCode.USAGE, "--connections shows the present; leave out --since and --until");
+                throw new CommandException(
+                        ExitCode.USAGE, "--connections shows the present; leave out --since and --until");
             }
             if (all && node.isEmpty()) {
-                throw new CommandException(ExitCode.USAGE, "all programs are listed for one node at a time; name a node");
+                throw new CommandException(
+                        ExitCode.USAGE, "all programs are listed for one node at a time; name a node");
             }
             Instant now = terminal().now().get();
             return mesh.call(
@@ -116,7 +118,11 @@ public final class ProgramsCommand extends ReadVerb<Message> {
 
     @Override
     protected ExitCode verdict(Message reply) {
-        return reply instanceof ProgramsReply present && programs(present).stream().anyMatch(program -> !program.getProblem().isEmpty()) ? ExitCode.NO : ExitCode.OK;
+        return reply instanceof ProgramsReply present
+                        && programs(present).stream()
+                                .anyMatch(program -> !program.getProblem().isEmpty())
+                ? ExitCode.NO
+                : ExitCode.OK;
     }
 
     @Override

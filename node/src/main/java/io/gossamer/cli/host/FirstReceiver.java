@@ -1,13 +1,11 @@
 package io.gossamer.cli.host;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.CompletableFuture;
-import io.gossamer.cli.exit.ExitCode;
 import com.google.gson.JsonObject;
 import io.gossamer.cli.client.MeshClient;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.Terminal;
 import io.gossamer.cli.exit.CommandException;
+import io.gossamer.cli.exit.ExitCode;
 import io.gossamer.config.ConfigException;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.proto.ApplyConfigRequest;
@@ -22,6 +20,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -40,7 +40,11 @@ record FirstReceiver(String name, JsonObject settings) {
     /** @param hidden whether the answer is kept off the screen */
     private record Field(String name, String question, boolean hidden) {}
 
-    private record Choice(String type, Field... fields) {}
+    private record Choice(String type, List<Field> fields) {
+        Choice(String type, Field... fields) {
+            this(type, List.of(fields));
+        }
+    }
 
     private static final Field WEBHOOK = new Field("url", "The webhook's URL", true);
     private static final List<Choice> CHOICES = List.of(
@@ -86,7 +90,7 @@ record FirstReceiver(String name, JsonObject settings) {
                     .toLowerCase(Locale.ROOT);
             if (type.isEmpty()) {
                 // A read that has timed out still holds the console.
- terminal.out().println("\n" + ADD_LATER);
+                terminal.out().println("\n" + ADD_LATER);
                 return Optional.empty();
             }
             Optional<Choice> choice =

@@ -348,7 +348,9 @@ public final class InitCommand extends Verb {
     private static boolean holds(Path file, String yaml) {
         try {
             String text = Files.readString(file);
-            return (yaml.contains("alerting:\n") ? text : text.replaceFirst("(?m)^alerting:\n  receivers: \\[\\{.*\n", ""))
+            return (yaml.contains("alerting:\n")
+                            ? text
+                            : text.replaceFirst("(?m)^alerting:\n  receivers: \\[\\{.*\n", ""))
                     .lines()
                     .filter(line -> !line.matches("\\s*(#.*)?"))
                     .toList()

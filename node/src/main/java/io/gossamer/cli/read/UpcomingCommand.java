@@ -36,7 +36,9 @@ public final class UpcomingCommand extends ReadVerb<UpcomingReply> {
     @Override
     protected UpcomingReply fetch(MeshClient mesh) {
         return mesh.call(
-                OverviewsGrpc.getUpcomingMethod(), UpcomingRequest.getDefaultInstance(), atLeast(Duration.ofSeconds(15)));
+                OverviewsGrpc.getUpcomingMethod(),
+                UpcomingRequest.getDefaultInstance(),
+                atLeast(Duration.ofSeconds(15)));
     }
 
     @Override
@@ -46,7 +48,8 @@ public final class UpcomingCommand extends ReadVerb<UpcomingReply> {
     }
 
     private static boolean isSoon(Risk risk, Instant now) {
-        return risk.getPresent() || (risk.hasDue() && Units.instant(risk.getDue()).isBefore(now.plus(SOON)));
+        return risk.getPresent()
+                || (risk.hasDue() && Units.instant(risk.getDue()).isBefore(now.plus(SOON)));
     }
 
     @Override

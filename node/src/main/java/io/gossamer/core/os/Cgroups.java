@@ -1,10 +1,10 @@
 package io.gossamer.core.os;
 
-import java.nio.file.InvalidPathException;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -187,7 +187,9 @@ public final class Cgroups {
             int writes = Math.max(words.indexOf("Write"), words.indexOf("wbytes"));
             if (Math.max(reads, writes) > 0 && !isStacked(words.getFirst())) {
                 read += reads < 0 ? 0 : KernelFiles.number(words, reads + 1, 10).orElse(0);
-                written += writes < 0 ? 0 : KernelFiles.number(words, writes + 1, 10).orElse(0);
+                written += writes < 0
+                        ? 0
+                        : KernelFiles.number(words, writes + 1, 10).orElse(0);
             }
         }
         return Optional.of(new Io(read, written));

@@ -1,7 +1,7 @@
 package io.gossamer.core.os;
 
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +31,8 @@ public record UnitFiles(Path root) {
     public Set<String> added(String type) {
         return Stream.of("etc/systemd/system", "usr/local/lib/systemd/system")
                 .flatMap(directory -> names(List.of(directory), type).stream()
-                        .filter(name -> !name.startsWith("snap.") && isOwnFile(root.resolve(directory).resolve(name + "." + type))))
+                        .filter(name -> !name.startsWith("snap.")
+                                && isOwnFile(root.resolve(directory).resolve(name + "." + type))))
                 .collect(Collectors.toSet());
     }
 

@@ -1,7 +1,5 @@
 package io.gossamer.daemon.status;
 
-import io.gossamer.time.Clock;
-import io.gossamer.host.watch.HostWatchModule;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.control.service.ReplicationModule;
 import io.gossamer.core.module.NodeContext;
@@ -9,6 +7,7 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.diagnosis.DiagnosisModule;
+import io.gossamer.host.watch.HostWatchModule;
 import io.gossamer.model.RaftView;
 import io.gossamer.network.links.LinkTotals;
 import io.gossamer.network.links.LinksModule;
@@ -20,6 +19,7 @@ import io.gossamer.proto.LinkStatus;
 import io.gossamer.proto.OverviewReply;
 import io.gossamer.proto.OverviewsGrpc;
 import io.gossamer.proto.StatusReply;
+import io.gossamer.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -53,9 +53,9 @@ public final class OverviewModule implements NodeModule {
             TargetsModule targets,
             AlertingModule alerting,
             DiagnosisModule diagnosis,
- HostWatchModule hosts) {
+            HostWatchModule hosts) {
         this.hosts = hosts;
- clock = context.clock();
+        clock = context.clock();
         this.status = status;
         this.replication = replication;
         this.links = new SlowValue<>(
@@ -77,8 +77,12 @@ public final class OverviewModule implements NodeModule {
                         OverviewsGrpc.getTargetOverviewMethod(),
                         Permission.READ,
                         (request, caller) -> targets.targets().thenApply(OverviewMapper::targets));
-        registry.rpcs().async(OverviewsGrpc.getUpcomingMethod(), Permission.READ,
-                (request, caller) -> UpcomingService.list(hosts.risks(), registry.rpcs().reads(), clock.wallMillis()));
+        registry.rpcs()
+                .async(
+                        OverviewsGrpc.getUpcomingMethod(),
+                        Permission.READ,
+                        (request, caller) -> UpcomingService.list(
+                                hosts.risks(), registry.rpcs().reads(), clock.wallMillis()));
         registry.addStatusFields(this::nameWorst);
     }
 

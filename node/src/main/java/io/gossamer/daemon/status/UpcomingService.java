@@ -52,8 +52,9 @@ final class UpcomingService {
     private static final List<String> KINDS =
             Stream.of(RiskKind.values()).map(RiskKind::label).toList();
 
-    private static final Comparator<Risk> SOONEST_FIRST = Comparator.comparingLong((Risk risk) ->
-                    risk.getPresent() ? Long.MIN_VALUE : risk.hasDue() ? risk.getDue().getSeconds() : Long.MAX_VALUE)
+    private static final Comparator<Risk> SOONEST_FIRST = Comparator.comparingLong((Risk risk) -> risk.getPresent()
+                    ? Long.MIN_VALUE
+                    : risk.hasDue() ? risk.getDue().getSeconds() : Long.MAX_VALUE)
             .thenComparingInt(risk -> Math.floorMod(KINDS.indexOf(risk.getKind()), KINDS.size()))
             .thenComparing(Risk::getSummary);
 
@@ -68,10 +69,30 @@ final class UpcomingService {
                 .addAllUnreached(replies.unreached())
                 .build());
         for (CompletableFuture<UpcomingReply> part : List.of(
-                part("Certificates", reads, MeshGrpc.getTargetsMethod(), TargetsRequest.getDefaultInstance(), reply -> ofTargets(reply, nowMillis)),
-                part("Jobs", reads, JobWatchGrpc.getJobsMethod(), JobsRequest.getDefaultInstance(), UpcomingService::ofJobs),
-                part("Servers", reads, TraceQueryGrpc.getServerCoverageMethod(), ServerCoverageRequest.getDefaultInstance(), UpcomingService::ofServers),
-                part("Receivers", reads, NotificationsGrpc.getReceiversMethod(), ReceiversRequest.getDefaultInstance(), UpcomingService::ofReceivers))) {
+                part(
+                        "Certificates",
+                        reads,
+                        MeshGrpc.getTargetsMethod(),
+                        TargetsRequest.getDefaultInstance(),
+                        reply -> ofTargets(reply, nowMillis)),
+                part(
+                        "Jobs",
+                        reads,
+                        JobWatchGrpc.getJobsMethod(),
+                        JobsRequest.getDefaultInstance(),
+                        UpcomingService::ofJobs),
+                part(
+                        "Servers",
+                        reads,
+                        TraceQueryGrpc.getServerCoverageMethod(),
+                        ServerCoverageRequest.getDefaultInstance(),
+                        UpcomingService::ofServers),
+                part(
+                        "Receivers",
+                        reads,
+                        NotificationsGrpc.getReceiversMethod(),
+                        ReceiversRequest.getDefaultInstance(),
+                        UpcomingService::ofReceivers))) {
             all = all.thenCombine(part, (a, b) -> a.toBuilder().mergeFrom(b).build());
         }
         return all.thenApply(UpcomingService::ordered);
@@ -88,7 +109,8 @@ final class UpcomingService {
                         return part.addAllRisks(risks.apply(reply)).build();
                     }
                     String reason = (failure.getCause() == null ? failure : failure.getCause()).getMessage();
-                    return part.addWarnings(name + " were not checked: " + (reason == null ? "no answer in time" : reason))
+                    return part.addWarnings(
+                                    name + " were not checked: " + (reason == null ? "no answer in time" : reason))
                             .build();
                 });
     }
@@ -123,8 +145,9 @@ final class UpcomingService {
                         boolean over = Timestamps.toMillis(end) <= nowMillis;
                         risks.add(RiskKind.CERTIFICATE
                                 .of("", target.getName(), "Renew it, or check what should have renewed it.")
-                                .setSummary("The certificate of " + target.getName() + (over ? " expired " : " expires ")
-                                        + Phrases.at(Timestamps.toMillis(end), nowMillis))
+                                .setSummary(
+                                        "The certificate of " + target.getName() + (over ? " expired " : " expires ")
+                                                + Phrases.at(Timestamps.toMillis(end), nowMillis))
                                 .setDue(end)
                                 .setPresent(over)
                                 .build());

@@ -84,7 +84,8 @@ final class HostLog {
         return List.copyOf(steps.values());
     }
 
-    static void addToStep(Map<Long, HostSample> steps, HostSample sample, TimeRange range, long stepMillis, boolean programs) {
+    static void addToStep(
+            Map<Long, HostSample> steps, HostSample sample, TimeRange range, long stepMillis, boolean programs) {
         long start = HostSamples.startMillis(sample);
         if (range.overlapMillis(start, HostSamples.endMillis(sample)) > 0) {
             long key = stepMillis > PERIOD_MILLIS ? start / stepMillis * stepMillis : start;

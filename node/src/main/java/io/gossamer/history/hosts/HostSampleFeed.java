@@ -46,12 +46,11 @@ public final class HostSampleFeed implements Feed {
         long last = sent > now ? now - 3 * HostLog.PERIOD_MILLIS : Math.max(sent, now - retention.toMillis());
         CopyPage.Builder page = CopyPage.newBuilder().setNext(cursor).setKeepMillis(retention.toMillis());
         for (long from = last; from < now; from += PAGE_MILLIS) {
-            List<HostSample> samples =
-                    log
-                            .read(TimeRange.ofMillis(from, Math.min(now, from + PAGE_MILLIS)), HostLog.PERIOD_MILLIS, true)
-                            .stream()
-                            .filter(sample -> HostSamples.startMillis(sample) > last)
-                            .toList();
+            List<HostSample> samples = log
+                    .read(TimeRange.ofMillis(from, Math.min(now, from + PAGE_MILLIS)), HostLog.PERIOD_MILLIS, true)
+                    .stream()
+                    .filter(sample -> HostSamples.startMillis(sample) > last)
+                    .toList();
             if (!samples.isEmpty()) {
                 return page.setData(HostHistoryReply.newBuilder()
                                 .addAllSamples(samples)
@@ -70,7 +69,8 @@ public final class HostSampleFeed implements Feed {
         return samples(copy, range, stepMillis, false);
     }
 
-    static List<HostSample> samples(Copy copy, TimeRange range, long stepMillis, boolean programs) throws StorageException {
+    static List<HostSample> samples(Copy copy, TimeRange range, long stepMillis, boolean programs)
+            throws StorageException {
         TreeMap<Long, HostSample> steps = new TreeMap<>();
         copy.read(NAME, HostHistoryReply.parser(), range.startMillis() - SKEW_MILLIS, page -> {
             page.getSamplesList().forEach(sample -> HostLog.addToStep(steps, sample, range, stepMillis, programs));

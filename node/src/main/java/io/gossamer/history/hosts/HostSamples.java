@@ -214,7 +214,7 @@ final class HostSamples {
                 .clearCgroups()
                 .addAllCgroups(worst(groups))
                 .clearPrograms()
-.addAllPrograms(ProgramSamples.merge(a.getProgramsList(), b.getProgramsList()))
+                .addAllPrograms(ProgramSamples.merge(a.getProgramsList(), b.getProgramsList()))
                 .clearPeers()
                 .addAllPeers(mostRetransmitted(peers))
                 .build();

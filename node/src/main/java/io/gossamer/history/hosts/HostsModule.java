@@ -1,7 +1,5 @@
 package io.gossamer.history.hosts;
 
-import java.util.concurrent.atomic.AtomicReference;
-import io.gossamer.proto.ProgramSample;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.module.NodeContext;
@@ -16,6 +14,7 @@ import io.gossamer.network.bandwidth.InstrumentModule;
 import io.gossamer.network.links.LinksModule;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.MountSample;
+import io.gossamer.proto.ProgramSample;
 import io.gossamer.storage.archive.HistoryArchive;
 import io.gossamer.storage.database.StorageException;
 import io.gossamer.storage.trace.internal.SpanBatch;
@@ -24,6 +23,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /** Samples this host every 10 s, stores the samples in history and exports the counters to Prometheus. */
@@ -73,7 +73,8 @@ public final class HostsModule implements NodeModule {
                 context.scheduler().readers(),
                 log,
                 mirror.reads());
-        usage = new ProgramUsageService(context.clock(), context.config().node().name(), membership, service, log, mirror.reads());
+        usage = new ProgramUsageService(
+                context.clock(), context.config().node().name(), membership, service, log, mirror.reads());
         mirror.add(new HostSampleFeed(
                 log, context.clock(), context.config().history().retention()));
     }
@@ -90,7 +91,7 @@ public final class HostsModule implements NodeModule {
     @Override
     public void register(Registry registry) {
         service.register(registry.rpcs());
-usage.register(registry.rpcs());
+        usage.register(registry.rpcs());
         if (config.enabled()) {
             registry.metrics().add(tally);
             registry.addProblems(() -> problems);
@@ -112,7 +113,9 @@ usage.register(registry.rpcs());
         sampler.sample()
                 .map(sample -> sample.toBuilder().addAllMounts(mounts.get()).build())
                 .ifPresent(sample -> {
-                    log.add(sample.toBuilder().addAllPrograms(programs.getAndSet(List.of())).build());
+                    log.add(sample.toBuilder()
+                            .addAllPrograms(programs.getAndSet(List.of()))
+                            .build());
                     samples.publish(sample);
                 });
         if (sampler.counters().values().isEmpty()

@@ -79,7 +79,8 @@ public final class ProgramSamples {
     }
 
     private static void addCounts(ProgramSample.Builder sum, ProgramSample more) {
-        sum.setCpuSeconds(sum.getCpuSeconds() + more.getCpuSeconds()).setRestarts(sum.getRestarts() + more.getRestarts());
+        sum.setCpuSeconds(sum.getCpuSeconds() + more.getCpuSeconds())
+                .setRestarts(sum.getRestarts() + more.getRestarts());
         if (more.hasReadBytes()) {
             sum.setReadBytes(sum.getReadBytes() + more.getReadBytes())
                     .setWrittenBytes(sum.getWrittenBytes() + more.getWrittenBytes());
@@ -122,7 +123,8 @@ public final class ProgramSamples {
             float covered = seconds(step.getProgramsList());
             seconds += covered;
             for (ProgramSample sample : step.getProgramsList()) {
-                ProgramTotals.Builder total = totals.computeIfAbsent(sample.getName(), name -> ProgramTotals.newBuilder());
+                ProgramTotals.Builder total =
+                        totals.computeIfAbsent(sample.getName(), name -> ProgramTotals.newBuilder());
                 double cores = sample.getCpuSeconds() / covered;
                 if (!total.hasBusiestAt() || cores > total.getCpuCoresMax()) {
                     total.setCpuCoresMax(cores).setBusiestAt(step.getStart());
@@ -138,11 +140,13 @@ public final class ProgramSamples {
         List<ProgramTotals> result = new ArrayList<>();
         for (ProgramSample sum : sums) {
             result.add(totals.getOrDefault(sum.getName(), ProgramTotals.newBuilder())
-                    .setNode(node).setSum(sum)
+                    .setNode(node)
+                    .setSum(sum)
                     .setCpuCores(sum.getCpuSeconds() / seconds)
                     .build());
         }
-        result.sort(Comparator.comparing((ProgramTotals each) -> each.getSum().getName().equals(OTHER))
+        result.sort(Comparator.comparing(
+                        (ProgramTotals each) -> each.getSum().getName().equals(OTHER))
                 .thenComparingDouble(each -> -each.getCpuCores())
                 .thenComparingLong(each -> -each.getSum().getMemoryMaxBytes()));
         return result;

@@ -1,6 +1,5 @@
 package io.gossamer.history.hosts;
 
-import io.gossamer.proto.ProgramSample;
 import io.gossamer.core.membership.MembershipModule;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
@@ -10,6 +9,7 @@ import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.HostUsage;
 import io.gossamer.proto.HostsGrpc;
+import io.gossamer.proto.ProgramSample;
 import io.gossamer.proto.ProgramTotals;
 import io.gossamer.proto.ProgramUsageReply;
 import io.gossamer.proto.ProgramUsageRequest;
@@ -52,7 +52,10 @@ final class ProgramUsageService {
                 "program usage",
                 ProgramUsageRequest.parser(),
                 HostUsage.parser(),
-                (copy, request) -> usage(copy.origin().getName(), request, HostSampleFeed.samples(copy, range(request), step(request), true))
+                (copy, request) -> usage(
+                                copy.origin().getName(),
+                                request,
+                                HostSampleFeed.samples(copy, range(request), step(request), true))
                         .setCopyOn(node)
                         .build()));
     }
@@ -92,12 +95,13 @@ final class ProgramUsageService {
         List<ProgramTotals> totals = ProgramSamples.totals(node, samples);
         HostUsage.Builder usage = HostUsage.newBuilder().setNode(node);
         if (request.getNode().isEmpty()) {
-            Set<String> largest = ProgramSamples.bounded(
-                            totals.stream().map(ProgramTotals::getSum).toList(), LARGEST)
-                    .stream()
-                    .map(ProgramSample::getName)
-                    .filter(name -> !name.equals(ProgramSamples.OTHER))
-                    .collect(Collectors.toSet());
+            Set<String> largest =
+                    ProgramSamples.bounded(
+                                    totals.stream().map(ProgramTotals::getSum).toList(), LARGEST)
+                            .stream()
+                            .map(ProgramSample::getName)
+                            .filter(name -> !name.equals(ProgramSamples.OTHER))
+                            .collect(Collectors.toSet());
             totals.stream()
                     .filter(each -> largest.contains(each.getSum().getName()))
                     .forEach(usage::addPrograms);

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Raises {@code job_missed}, {@code job_failed} or {@code job_unusual}. An alert's key is that of the job's record. */
-record JobDetector(HostRule kind, RuleDefinition definition, JobDurations limits, JobReplica replica) implements Detector {
+record JobDetector(HostRule kind, RuleDefinition definition, JobDurations limits, JobReplica replica)
+        implements Detector {
     @Override
     public String rule() {
         return kind.label();
@@ -72,11 +73,12 @@ record JobDetector(HostRule kind, RuleDefinition definition, JobDurations limits
         return jobOf(key, table.get(), picture)
                 .map(job -> summary(job, picture.wallUnixMillis()).isPresent()
                         ? Verdict.blind()
-                        : Verdict.cleared(switch (kind) {
-            case JOB_FAILED -> "the job succeeded";
-            case JOB_UNUSUAL -> "another run has ended";
-            default -> "the job ran";
-        }))
+                        : Verdict.cleared(
+                                switch (kind) {
+                                    case JOB_FAILED -> "the job succeeded";
+                                    case JOB_UNUSUAL -> "another run has ended";
+                                    default -> "the job ran";
+                                }))
                 .orElse(Verdict.over("the job was removed, or its host has left"));
     }
 }

@@ -48,7 +48,8 @@ record JobDurations(double factor, long longerMillis, long shorterMillis, int ru
         if (all.size() <= LATEST) {
             return all;
         }
-        Comparator<Success> length = Comparator.comparingLong(Success::getMillis).thenComparingLong(Success::getAtMillis);
+        Comparator<Success> length =
+                Comparator.comparingLong(Success::getMillis).thenComparingLong(Success::getAtMillis);
         Stream<Success> extremes = all.subList(0, all.size() - LATEST).stream()
                 .filter(run -> period(run) >= period(all.getLast()) - 1)
                 .collect(Collectors.groupingBy(JobDurations::period))

@@ -88,7 +88,8 @@ final class JobReplica {
                         "the limit of 4,000 jobs is reached, with each host counted, or that of 3,000 for a new timer",
                         "remove some with `gossamer jobs rm`");
             }
-            return save().thenApply(saved -> request.getWantAll() ? table.records() : table.timersOf(request.getWantTimersOf()));
+            return save().thenApply(saved ->
+                    request.getWantAll() ? table.records() : table.timersOf(request.getWantTimersOf()));
         });
     }
 

@@ -1,19 +1,19 @@
 package io.gossamer.host.jobs;
 
-import io.gossamer.proto.JobRecordOrBuilder;
-import java.util.List;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.Job;
 import io.gossamer.proto.JobRecord;
+import io.gossamer.proto.JobRecordOrBuilder;
 import io.gossamer.proto.JobReport;
 import io.gossamer.text.Durations;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongUnaryOperator;
@@ -39,7 +39,10 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
     static JobState of(JobRecord record) {
         JobRecord.Timer timer = record.getTimer();
         if (timer.hasDueMillis()) {
-            return new JobState(record, OptionalLong.of(timer.getDueMillis()), OptionalLong.of(timer.getDueMillis() + timer.getGraceMillis()));
+            return new JobState(
+                    record,
+                    OptionalLong.of(timer.getDueMillis()),
+                    OptionalLong.of(timer.getDueMillis() + timer.getGraceMillis()));
         }
         if (!record.hasSchedule()) {
             return new JobState(record, OptionalLong.empty(), OptionalLong.empty());
@@ -152,7 +155,8 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
                 .ifPresent(merged::setStarted);
         latest(a.getFinished(), b.getFinished(), JobRecord.Run::getAtMillis, removed)
                 .ifPresent(merged::setFinished);
-        latest(a.getTimer(), b.getTimer(), JobRecord.Timer::getAtMillis, removed).ifPresent(merged::setTimer);
+        latest(a.getTimer(), b.getTimer(), JobRecord.Timer::getAtMillis, removed)
+                .ifPresent(merged::setTimer);
         merged.addAllSuccesses(JobDurations.merge(a.getSuccessesList(), b.getSuccessesList(), removed));
         LongStream.of(
                         a.getCreatedMillis(),
@@ -182,7 +186,9 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
                         && millis >= 0
                         && end.getNode().equals(record.getStarted().getNode())
                 ? report.toBuilder()
-                        .addSuccesses(JobRecord.Success.newBuilder().setAtMillis(end.getAtMillis()).setMillis(millis))
+                        .addSuccesses(JobRecord.Success.newBuilder()
+                                .setAtMillis(end.getAtMillis())
+                                .setMillis(millis))
                         .build()
                 : report;
     }
@@ -209,7 +215,9 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
     }
 
     long latestMillis() {
-        return Math.max(record.getTimer().getAtMillis(), Math.max(record.getStarted().getAtMillis(), record.getFinished().getAtMillis()));
+        return Math.max(
+                record.getTimer().getAtMillis(),
+                Math.max(record.getStarted().getAtMillis(), record.getFinished().getAtMillis()));
     }
 
     /** Merged with this record, it removes the job. The node that took the latest report may have a clock that is ahead. */
@@ -237,13 +245,19 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
                 ? Optional.of("Job " + name() + " failed"
                         + (run.getNode().isEmpty() ? "" : " on " + run.getNode()) + " "
                         + Phrases.at(run.getAtMillis(), nowMillis)
-                        + (!run.getResult().matches("|exit-code") ? " (" + run.getResult() + ")" : run.hasExitCode() ? " (exit code " + Integer.toUnsignedString(run.getExitCode()) + ")" : ""))
+                        + (!run.getResult().matches("|exit-code")
+                                ? " (" + run.getResult() + ")"
+                                : run.hasExitCode()
+                                        ? " (exit code " + Integer.toUnsignedString(run.getExitCode()) + ")"
+                                        : ""))
                 : Optional.empty();
     }
 
     /** The summary of {@code job_missed}, if that holds. */
     Optional<String> miss(long nowMillis) {
-        if (record.hasTimer() ? !record.getTimer().getMissed() || dueMillis.isEmpty() : nowMillis <= deadlineMillis.orElse(Long.MAX_VALUE)) {
+        if (record.hasTimer()
+                ? !record.getTimer().getMissed() || dueMillis.isEmpty()
+                : nowMillis <= deadlineMillis.orElse(Long.MAX_VALUE)) {
             return Optional.empty();
         }
         String where = host().isEmpty() ? "" : " on " + host();
@@ -260,15 +274,18 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
         String job = "Job " + name() + (node().isEmpty() ? "" : " on " + node());
         List<JobRecord.Success> all = record.getSuccessesList();
         // A job that reports by itself may have been killed, which makes it missed.
-        long runningMillis = record.getTimer().getAtMillis() - record.getStarted().getAtMillis();
+        long runningMillis =
+                record.getTimer().getAtMillis() - record.getStarted().getAtMillis();
         if (record.hasTimer() && isRunning(record) && limits.hangs(runningMillis, all)) {
-            return Optional.of(job + " started " + Phrases.at(record.getStarted().getAtMillis(), nowMillis)
-                    + " and is still running" + usually(all));
+            return Optional.of(
+                    job + " started " + Phrases.at(record.getStarted().getAtMillis(), nowMillis)
+                            + " and is still running" + usually(all));
         }
         JobRecord.Run run = record.getFinished();
         String at = " " + Phrases.at(run.getAtMillis(), nowMillis);
         if (run.hasError()) {
-            return Optional.of(job + " succeeded" + at + ", but logged a new error: \"" + run.getError().getLine() + "\"");
+            return Optional.of(job + " succeeded" + at + ", but logged a new error: \""
+                    + run.getError().getLine() + "\"");
         }
         if (all.isEmpty() || all.getLast().getAtMillis() != run.getAtMillis()) {
             return Optional.empty();
@@ -277,7 +294,8 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
         List<JobRecord.Success> earlier = all.subList(0, all.size() - 1);
         boolean tooShort = limits.isTooShort(millis, earlier);
         return tooShort || limits.isTooLong(millis, earlier)
-                ? Optional.of(job + " ended" + at + " after " + (tooShort && millis >= 1000 ? "only " : "") + length(millis) + usually(earlier))
+                ? Optional.of(job + " ended" + at + " after " + (tooShort && millis >= 1000 ? "only " : "")
+                        + length(millis) + usually(earlier))
                 : Optional.empty();
     }
 
@@ -311,7 +329,8 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
                 .setState(isRunning(record) ? "running" : record.hasFinished() ? "ok" : "waiting");
         // The worst comes last.
         if (record.getTimer().getStopped()) {
-            job.setState("stopped").setProblem("The timer of job " + name() + " on " + host() + " is enabled, but stopped");
+            job.setState("stopped")
+                    .setProblem("The timer of job " + name() + " on " + host() + " is enabled, but stopped");
         }
         anomaly(limits, nowMillis).ifPresent(text -> job.setState("unusual").setProblem(text));
         anyFailure(nowMillis).ifPresent(text -> job.setState("failed").setProblem(text));

@@ -32,16 +32,15 @@ final class JobTable {
         boolean room = true;
         for (JobRecord record : records) {
             JobState known = states.get(record.getName());
-            JobRecord merged = known == null ? JobState.merge(record, record) : JobState.merge(known.timed(record), known.record());
+            JobRecord merged = known == null
+                    ? JobState.merge(record, record)
+                    : JobState.merge(known.timed(record), known.record());
             if (known != null && merged.equals(known.record())) {
                 continue;
             }
             JobState state = JobState.of(merged);
             int max = merged.hasTimer() ? JOBS_MAX_FOR_TIMERS : JOBS_MAX;
-            if (state.exists()
-                    && (known == null || !known.exists())
-                    && states.size() >= max
-                    && jobs().size() >= max) {
+            if (state.exists() && (known == null || !known.exists()) && states.size() >= max && jobs().size() >= max) {
                 room = false;
             } else {
                 states.put(record.getName(), state);
@@ -89,7 +88,8 @@ final class JobTable {
                 jobs().stream()
                         .filter(job -> !job.host().isEmpty()
                                 && isGone.test(job.host())
-                                && (job.record().hasTimer() || job.latestMillis() < latest.getOrDefault(job.name(), 0L)))
+                                && (job.record().hasTimer()
+                                        || job.latestMillis() < latest.getOrDefault(job.name(), 0L)))
                         .map(job -> job.removal(nowMillis))
                         .toList(),
                 nowMillis);
@@ -115,7 +115,9 @@ final class JobTable {
                 ? JobRecords.getDefaultInstance()
                 : JobRecords.newBuilder()
                         .addAllRecords(states.values().stream()
-                                .filter(state -> state.key().endsWith("/" + host) && (state.record().hasTimer() || state.name().endsWith(".timer")))
+                                .filter(state -> state.key().endsWith("/" + host)
+                                        && (state.record().hasTimer()
+                                                || state.name().endsWith(".timer")))
                                 .map(JobState::record)
                                 .toList())
                         .build();

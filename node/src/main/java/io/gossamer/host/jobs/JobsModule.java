@@ -1,9 +1,5 @@
 package io.gossamer.host.jobs;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.time.Duration;
-import io.gossamer.host.programs.TimerState;
 import io.gossamer.alerting.rule.DetectorRegistry;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.control.service.ReplicationModule;
@@ -19,6 +15,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.host.programs.TimerState;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.ChangeReply;
@@ -30,11 +27,14 @@ import io.gossamer.proto.JobWatchGrpc;
 import io.gossamer.proto.JobsReply;
 import io.gossamer.text.Escape;
 import io.netty.handler.codec.http.HttpMethod;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the reports of scheduled jobs on any node, and alerts on those that fail or do not run. */
 public final class JobsModule implements NodeModule {
@@ -75,7 +75,8 @@ public final class JobsModule implements NodeModule {
                         .withParametersOf(JobWatchGrpc.getReportJobMethod())
                         .without("exit_code"))
                 .anyHost();
-        registry.addProblems(() -> Optional.ofNullable(timers).flatMap(jobs -> jobs.problem()).stream().toList());
+        registry.addProblems(() -> Optional.ofNullable(timers).flatMap(jobs -> jobs.problem()).stream()
+                .toList());
         prepareReload(context.config()).run();
     }
 

@@ -19,7 +19,8 @@ final class TimerJobs {
     /** Reports are lost while all voters are of an older release, so they are repeated. */
     private static final long REPEAT_MILLIS = 600_000;
 
-    private static final int FAILURES_REPORTED = 40;
+    /** After this many failures in a row, the status names them, and only one call in this many tries again. */
+    private static final int FAILURES_REPORTED = 20;
 
     private final String node;
     private final Clock clock;
@@ -32,6 +33,7 @@ final class TimerJobs {
     private boolean loaded;
     private boolean busy;
     private int failures;
+    private int skipped;
     private String failure = "";
 
     TimerJobs(String node, Clock clock, JobReplica replica) {
@@ -53,7 +55,7 @@ final class TimerJobs {
             apply(waiting, waitingMillis);
             waiting = null;
         }
-        if (busy || (loaded && unsent.isEmpty())) {
+        if (busy || (loaded && unsent.isEmpty()) || (failures >= FAILURES_REPORTED && ++skipped % FAILURES_REPORTED != 0)) {
             return;
         }
         busy = true;

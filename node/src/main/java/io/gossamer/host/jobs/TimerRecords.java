@@ -61,14 +61,19 @@ final class TimerRecords {
         }
         record.getTimerBuilder()
                 .setAtMillis(Math.max(
-                        nowMillis, 1 + Math.max(known.getRemovedMillis(), known.getTimer().getAtMillis())));
+                        nowMillis,
+                        1 + Math.max(known.getRemovedMillis(), known.getTimer().getAtMillis())));
         return JobState.merge(record.build(), known);
     }
 
     /** A time that has passed without a run stays due until there is one, although systemd goes on to the next. */
     private static void plan(JobRecord.Timer.Builder plan, TimerState timer, long nowMillis) {
         String schedule = Escape.truncate(Escape.line(timer.schedule()), 100);
-        boolean attempted = timer.attemptMillis().orElse(0) > plan.getAttemptMillis();
+        // A persistent timer remembers that it elapsed before the boot, when the daemon may have been stopping.
+        long triggerMillis = timer.triggerMillis().orElse(0);
+        boolean elapsed = triggerMillis > plan.getDueMillis() - DUE_NOISE_MILLIS;
+        boolean attempted = timer.attemptMillis().orElse(0) > plan.getAttemptMillis()
+                || (elapsed && triggerMillis < timer.activeMillis().orElse(0));
         boolean stopped = timer.activeMillis().isEmpty();
         // A timer that counts from the boot or from its last run has no fixed time that a reboot could make it miss.
         boolean owed = plan.hasDueMillis()
@@ -77,7 +82,7 @@ final class TimerRecords {
                 && (stopped
                         || (plan.getDueMillis() <= nowMillis
                                 && (timer.followsCalendar()
-                                        || timer.triggerMillis().orElse(0) > plan.getDueMillis() - DUE_NOISE_MILLIS)));
+                                        || elapsed)));
         boolean running = timer.run().filter(run -> run.millis().isEmpty()).isPresent();
         if (running || (!owed && timer.nextMillis().isEmpty())) {
             plan.clearDueMillis();
@@ -87,9 +92,11 @@ final class TimerRecords {
         plan.setSchedule(schedule)
                 .setStopped(stopped)
                 .setGraceMillis(timer.slackMillis() + GRACE_MILLIS)
-                .setAttemptMillis(Math.max(plan.getAttemptMillis(), timer.attemptMillis().orElse(0)));
+                .setAttemptMillis(
+                        Math.max(plan.getAttemptMillis(), timer.attemptMillis().orElse(0)));
         // A persistent timer catches up soon after it starts.
-        long waitedMillis = nowMillis - Math.max(plan.getDueMillis(), timer.activeMillis().orElse(0));
+        long waitedMillis =
+                nowMillis - Math.max(plan.getDueMillis(), timer.activeMillis().orElse(0));
         plan.setMissed(owed && !running && (plan.getMissed() || waitedMillis > plan.getGraceMillis()));
     }
 

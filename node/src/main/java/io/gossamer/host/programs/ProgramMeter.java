@@ -76,7 +76,9 @@ final class ProgramMeter {
                     ? "container " + scope.shortContainer()
                     : unit.isEmpty()
                             ? LOGINS
-                            : unit.matches("run-[upr][\\da-fi-]+\\.service") ? "systemd-run" : KnownPrograms.ofUnit(unit);
+                            : unit.matches("run-[upr][\\da-fi-]+\\.service")
+                                    ? "systemd-run"
+                                    : KnownPrograms.ofUnit(unit);
             createdMillis = nowMillis - YOUNG_MILLIS;
             seenMillis = nowMillis;
         }
@@ -156,7 +158,8 @@ final class ProgramMeter {
                 read(group, nowMillis);
             }
             for (Family family : families) {
-                boolean passing = KnownPrograms.isWrapper(family.command()) || table.ageMillis(family.root()) < YOUNG_MILLIS;
+                boolean passing =
+                        KnownPrograms.isWrapper(family.command()) || table.ageMillis(family.root()) < YOUNG_MILLIS;
                 String name = group != null && passing && !scan.serving().contains(family.root())
                         ? group.owner
                         : names.of(family);
@@ -171,8 +174,8 @@ final class ProgramMeter {
                 }
             }
         });
-        resident.forEach((name, bytes) ->
-                memory.computeIfAbsent(name, first -> new LongSummaryStatistics()).accept(bytes));
+        resident.forEach((name, bytes) -> memory.computeIfAbsent(name, first -> new LongSummaryStatistics())
+                .accept(bytes));
         counted.keySet().removeIf(process -> process.gone);
         fullScanMillis = nowMillis;
         if (!started) {
@@ -222,6 +225,7 @@ final class ProgramMeter {
     private void read(Group group, long nowMillis) {
         Cgroups.Totals now = cgroups.totals(group.path).orElse(null);
         if (now == null) {
+            group.createdMillis = nowMillis - YOUNG_MILLIS;
             return;
         }
         Cgroups.Totals before = group.last;
@@ -235,7 +239,8 @@ final class ProgramMeter {
         if (before != null) {
             group.cpuSeconds += (now.cpuNanos() - before.cpuNanos()) / 1e9;
             if (before.io().isPresent() && now.io().isPresent()) {
-                group.readBytes += Math.max(0, now.io().get().read() - before.io().get().read());
+                group.readBytes +=
+                        Math.max(0, now.io().get().read() - before.io().get().read());
                 group.writtenBytes +=
                         Math.max(0, now.io().get().written() - before.io().get().written());
             }
@@ -319,7 +324,9 @@ final class ProgramMeter {
                 row(name).setMemoryBytes(Math.round(bytes.getAverage())).setMemoryMaxBytes(bytes.getMax()));
         float seconds = (nowMillis - openedMillis) / 1000f;
         List<ProgramSample> samples = ProgramSamples.bounded(
-                open.values().stream().map(row -> row.setSeconds(seconds).build()).toList(),
+                open.values().stream()
+                        .map(row -> row.setSeconds(seconds).build())
+                        .toList(),
                 ProgramSamples.STORED_MAX);
         open.clear();
         memory.clear();

@@ -1,8 +1,5 @@
 package io.gossamer.host.programs;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Collections;
-import io.gossamer.proto.ProgramSample;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.core.os.ProcFiles;
@@ -25,6 +22,7 @@ import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramCall;
 import io.gossamer.proto.ProgramListener;
+import io.gossamer.proto.ProgramSample;
 import io.gossamer.proto.ProgramsRequest;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.text.Escape;
@@ -35,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,6 +47,7 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -314,7 +314,7 @@ public final class ProgramWatcher implements AutoCloseable {
         ServerTracker.Scan scan = new ServerTracker.Scan(current, now, scannedMillis, full, isDuringOomKill(now));
         if (full && units.isPresent()) {
             timers = unitFiles.names("timer");
-addedTimers = unitFiles.added("timer");
+            addedTimers = unitFiles.added("timer");
         }
         nameInstances(listening, full);
         tracker.update(listening, discovery.families(), scan);

@@ -76,7 +76,8 @@ final class Systemd implements UnitTracker.Manager {
 
     /** Other properties of units, whose names may be patterns. Times are in UTC. */
     static List<UnitState> show(String properties, Collection<String> units) throws IOException {
-        return UnitState.parse(systemctl(Stream.concat(Stream.of("show", "--property=" + properties, "--"), units.stream())));
+        return UnitState.parse(
+                systemctl(Stream.concat(Stream.of("show", "--property=" + properties, "--"), units.stream())));
     }
 
     /** See {@link SocketUnits}. */
@@ -96,7 +97,8 @@ final class Systemd implements UnitTracker.Manager {
     }
 
     private static String systemctl(Stream<String> arguments) throws IOException {
-        ProcessBuilder command = new ProcessBuilder(Stream.concat(Stream.of("systemctl"), arguments).toList());
+        ProcessBuilder command = new ProcessBuilder(
+                Stream.concat(Stream.of("systemctl"), arguments).toList());
         command.environment().put("TZ", "UTC");
         Process show = command.redirectErrorStream(true).start();
         CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)

@@ -31,10 +31,11 @@ public record TimerState(
         OptionalLong attemptMillis,
         boolean oneshot,
         Optional<Run> run) {
-    static final String PROPERTIES = "Id,ActiveState,UnitFileState,Unit,TimersCalendar,TimersMonotonic,NextElapseUSecRealtime,"
-            + "NextElapseUSecMonotonic,LastTriggerUSec,AccuracyUSec,RandomizedDelayUSec,ActiveEnterTimestamp,Type,RemainAfterExit,"
-            + "ExecStart,ConditionTimestamp,InactiveExitTimestamp,InactiveExitTimestampMonotonic,InactiveEnterTimestampMonotonic,"
-            + "Result,ExecMainCode,ExecMainStatus";
+    static final String PROPERTIES =
+            "Id,ActiveState,UnitFileState,Unit,TimersCalendar,TimersMonotonic,NextElapseUSecRealtime,"
+                    + "NextElapseUSecMonotonic,LastTriggerUSec,AccuracyUSec,RandomizedDelayUSec,ActiveEnterTimestamp,Type,RemainAfterExit,"
+                    + "ExecStart,ConditionTimestamp,InactiveExitTimestamp,InactiveExitTimestampMonotonic,InactiveEnterTimestampMonotonic,"
+                    + "Result,ExecMainCode,ExecMainStatus";
 
     /** A run's last lines arrive within this time. */
     static final long SETTLE_MILLIS = 1_500;
@@ -43,7 +44,23 @@ public record TimerState(
     private static final Pattern TIME = Pattern.compile("(\\d{4}-\\d\\d-\\d\\d) (\\d\\d:\\d\\d:\\d\\d) UTC");
     private static final Pattern SPAN = Pattern.compile("([\\d.]{1,20})([a-z]+)");
     private static final Map<String, Double> UNIT_MILLIS = Map.of(
-            "us", 1e-3, "ms", 1.0, "s", 1e3, "min", 6e4, "h", 3.6e6, "d", 8.64e7, "w", 6.048e8, "month", 2.6298e9, "y",
+            "us",
+            1e-3,
+            "ms",
+            1.0,
+            "s",
+            1e3,
+            "min",
+            6e4,
+            "h",
+            3.6e6,
+            "d",
+            8.64e7,
+            "w",
+            6.048e8,
+            "month",
+            2.6298e9,
+            "y",
             3.15576e10);
 
     /**
@@ -51,7 +68,8 @@ public record TimerState(
      * @param result systemd's word for how it ended, such as {@code success} or {@code timeout}
      * @param errors the lines in which it reported an error, already redacted
      */
-    public record Run(long startedMillis, OptionalLong millis, String result, OptionalInt exitCode, List<String> errors) {}
+    public record Run(
+            long startedMillis, OptionalLong millis, String result, OptionalInt exitCode, List<String> errors) {}
 
     /** Finds what a service logged between two times. */
     interface Errors {
@@ -81,7 +99,9 @@ public record TimerState(
                         .flatMapToLong(OptionalLong::stream)
                         .max(),
                 service.get("Type").equals("oneshot"),
-                started.stream().mapToObj(millis -> run(service, millis, errors)).findFirst());
+                started.stream()
+                        .mapToObj(millis -> run(service, millis, errors))
+                        .findFirst());
     }
 
     private static Run run(UnitState service, long startedMillis, Errors errors) {
@@ -106,7 +126,10 @@ public record TimerState(
     /** Whether its run has only just ended, so that its errors may not be known yet. */
     public boolean isSettling(long nowMillis) {
         return run.filter(each -> each.millis().isPresent()
-                        && Math.abs(nowMillis - each.startedMillis() - each.millis().getAsLong()) < SETTLE_MILLIS)
+                        && Math.abs(nowMillis
+                                        - each.startedMillis()
+                                        - each.millis().getAsLong())
+                                < SETTLE_MILLIS)
                 .isPresent();
     }
 
@@ -121,8 +144,8 @@ public record TimerState(
     private static OptionalLong time(String text) {
         return TIME.matcher(text)
                 .results()
-                .mapToLong(found ->
-                        Instant.parse(found.group(1) + "T" + found.group(2) + "Z").toEpochMilli())
+                .mapToLong(found -> Instant.parse(found.group(1) + "T" + found.group(2) + "Z")
+                        .toEpochMilli())
                 .findFirst();
     }
 

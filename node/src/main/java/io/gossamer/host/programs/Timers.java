@@ -29,8 +29,8 @@ final class Timers {
 
     private static final int BURST = 12;
 
-    /** Such a service reports its runs itself. */
-    private static final Pattern WRAPPED = Pattern.compile("\\bgossamer run ");
+    /** The first reports its runs itself, and the others leave no time to see theirs. */
+    private static final Pattern LEFT_OUT = Pattern.compile("\\bgossamer run |[/ ](reboot|poweroff|shutdown) ");
 
     private final UnitJournal journal;
     private Set<String> files = Set.of();
@@ -89,9 +89,11 @@ final class Timers {
                         .toList(),
                 units);
         List<UnitState> timers = units.values().stream()
-                .filter(unit -> unit.name().endsWith(".timer") && unit.get("Unit").endsWith(".service"))
+                .filter(unit ->
+                        unit.name().endsWith(".timer") && unit.get("Unit").endsWith(".service"))
                 // One that is stopped but still enabled may have been forgotten. Disabling it is deliberate.
-                .filter(timer -> timer.is("active") || timer.get("UnitFileState").equals("enabled"))
+                .filter(timer ->
+                        timer.is("active") || timer.get("UnitFileState").equals("enabled"))
                 .filter(timer -> Stream.of(timer.name(), timer.get("Unit"), KnownPrograms.ofUnit(timer.get("Unit")))
                         .noneMatch(name ->
                                 config.ignored().stream().anyMatch(pattern -> HostWatchConfig.matches(pattern, name))))
@@ -108,7 +110,7 @@ final class Timers {
         return timers.stream()
                 .flatMap(timer -> Stream.ofNullable(units.get(timer.get("Unit")))
                         .filter(service -> !service.get("RemainAfterExit").equals("yes")
-                                && !WRAPPED.matcher(service.get("ExecStart")).find())
+                                && !LEFT_OUT.matcher(service.get("ExecStart")).find())
                         .map(service -> TimerState.of(timer, service, bootMillis, journal::errors)))
                 .toList();
     }

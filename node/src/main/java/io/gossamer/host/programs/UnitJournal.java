@@ -1,13 +1,12 @@
 package io.gossamer.host.programs;
 
-import io.opentelemetry.proto.logs.v1.SeverityNumber;
-import io.gossamer.text.Escape;
-import java.util.regex.Pattern;
 import io.gossamer.inventory.LastLines;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.internal.LogSelection;
+import io.gossamer.text.Escape;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.logs.v1.SeverityNumber;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -15,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** What the journal has lately said of each systemd unit. It stays empty where the journal is not followed. Thread-safe. */
 public final class UnitJournal {
@@ -31,9 +31,10 @@ public final class UnitJournal {
     private static final int ERRORS_MAX = 16;
 
     /** Whatever a script prints has the priority "info". These words report an error, and are seldom part of a total or a file's name. */
-    private static final Pattern ERROR = Pattern.compile("(?i)(?<![\\w/.-])(?<!\\b(?:no|0|without) )(?:error|fatal|panic)(?:]|:(?! *0\\b)| (?!0\\b|log))"
-            + "|\\b(?:cannot|can't|could not|couldn't|unable to|failed to) |permission denied|access denied|no space left"
-            + "|no such file|command not found|: not found|connection refused|traceback \\(most");
+    private static final Pattern ERROR = Pattern.compile(
+            "(?i)(?<![\\w/.-])(?<!\\b(?:no|0|without) )(?:error|fatal|panic)(?:]|:(?! *0\\b)| (?!0\\b|log))"
+                    + "|\\b(?:cannot|can't|could not|couldn't|unable to|failed to) |permission denied|access denied|no space left"
+                    + "|no such file|command not found|: not found|connection refused|traceback \\(most");
 
     private record Failure(String unit, long atMillis) {}
 
@@ -80,7 +81,8 @@ public final class UnitJournal {
 
     private static boolean isError(LogEntry entry) {
         return entry.log().getSeverityNumberValue() >= SeverityNumber.SEVERITY_NUMBER_ERROR_VALUE
-                || ERROR.matcher(Escape.truncate(entry.log().getBody().getStringValue(), 500)).find();
+                || ERROR.matcher(Escape.truncate(entry.log().getBody().getStringValue(), 500))
+                        .find();
     }
 
     /** Keeps the errors of these services from now on. */

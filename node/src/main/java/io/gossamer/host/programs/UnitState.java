@@ -22,7 +22,10 @@ record UnitState(Map<String, String> properties) {
                 .map(block -> new UnitState(block.lines()
                         .map(line -> line.split("=", 2))
                         .filter(pair -> pair.length == 2)
-                        .collect(Collectors.toMap(pair -> pair[0], pair -> pair[1], (first, second) -> second.startsWith("{") ? first + second : second))))
+                        .collect(Collectors.toMap(
+                                pair -> pair[0],
+                                pair -> pair[1],
+                                (first, second) -> second.startsWith("{") ? first + second : second))))
                 .toList();
     }
 

@@ -40,7 +40,9 @@ final class DiskArrays {
                 found.put(
                         "/dev/" + array.group(1),
                         (broken ? "is broken" : "is degraded")
-                                + (lacking ? ": it has " + counts.group(2) + " of its " + counts.group(1) + " disks" : "")
+                                + (lacking
+                                        ? ": it has " + counts.group(2) + " of its " + counts.group(1) + " disks"
+                                        : "")
                                 + (failed.isEmpty() ? "" : "; " + String.join(", ", failed) + " failed")
                                 + (recovery.find() ? "; it is being rebuilt" : ""));
             }

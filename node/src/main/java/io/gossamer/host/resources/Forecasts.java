@@ -76,7 +76,8 @@ public final class Forecasts {
     /** @param usedRatio a file system that is fuller is listed even if it does not grow */
     public List<Risk> risks(Predicate<String> watchedMount, double usedRatio) {
         List<Risk> risks = new ArrayList<>();
-        for (MountSample mount : newest(0, sample -> Optional.of(sample.getMountsList()).filter(all -> !all.isEmpty()))
+        for (MountSample mount : newest(
+                        0, sample -> Optional.of(sample.getMountsList()).filter(all -> !all.isEmpty()))
                 .orElse(List.of())) {
             if (watchedMount.test(mount.getPath())) {
                 ofMount(mount, usedRatio).ifPresent(risks::add);
@@ -95,8 +96,8 @@ public final class Forecasts {
                 .filter(each -> each.getPath().equals(path))
                 .findFirst();
         String subject = path + " on " + node;
-        String space = " is " + Phrases.percent(now.getSpaceUsed()) + " full (" + Phrases.bytes((double) now.getAvailableBytes())
-                + " left)";
+        String space = " is " + Phrases.percent(now.getSpaceUsed()) + " full ("
+                + Phrases.bytes((double) now.getAvailableBytes()) + " left)";
         String inodes = " has used " + Phrases.percent(now.getInodesUsed()) + " of its inodes";
         Risk.Builder risk = RiskKind.DISK.of(node, path, "Free space on " + subject + ", or enlarge it.");
         boolean spaceShort = now.getSpaceUsed() >= usedRatio && now.getAvailableBytes() < DiskRules.AMPLE_BYTES;
@@ -109,12 +110,19 @@ public final class Forecasts {
             return Optional.of(full);
         }
         return soonest(
-                        forecast(now.getAvailableBytes(), sample -> same.apply(sample).map(MountSample::getUsedBytes))
+                        forecast(
+                                        now.getAvailableBytes(),
+                                        sample -> same.apply(sample).map(MountSample::getUsedBytes))
                                 .map(found -> dated(risk, found, subject + space + ", and", Phrases::bytes)),
                         forecast(
                                         Math.round(SHARE * (1 - now.getInodesUsed())),
-                                        sample -> same.apply(sample).map(each -> Math.round(SHARE * each.getInodesUsed())))
-                                .map(found -> dated(risk, found, subject + inodes + ", and that", used -> Phrases.percent(used / SHARE))))
+                                        sample -> same.apply(sample)
+                                                .map(each -> Math.round(SHARE * each.getInodesUsed())))
+                                .map(found -> dated(
+                                        risk,
+                                        found,
+                                        subject + inodes + ", and that",
+                                        used -> Phrases.percent(used / SHARE))))
                 .or(() -> Optional.of(full).filter(any -> isShort));
     }
 
@@ -128,18 +136,22 @@ public final class Forecasts {
                 node, name, "Restart or limit it. `gossamer programs " + node + " --since 3d` shows its growth.");
         long available = Math.round(host.getMemoryBytes() * (1.0 - host.getMemoryUsed()));
         return soonest(
-                forecast(available, sample -> same.apply(sample)
-                                .filter(each -> each.hasMemoryBytes() && host.hasMemoryBytes())
-                                .map(ProgramSample::getMemoryBytes))
+                forecast(
+                                available,
+                                sample -> same.apply(sample)
+                                        .filter(each -> each.hasMemoryBytes() && host.hasMemoryBytes())
+                                        .map(ProgramSample::getMemoryBytes))
                         .map(found -> dated(
                                 risk,
                                 found,
                                 subject + " uses " + Phrases.bytes((double) now.getMemoryBytes()) + " of memory with "
                                         + Phrases.bytes((double) available) + " left, and",
                                 Phrases::bytes)),
-                forecast(now.getDescriptorsLimit() - now.getDescriptors(), sample -> same.apply(sample)
-                                .filter(each -> each.hasDescriptors() && now.hasDescriptors())
-                                .map(each -> (long) each.getDescriptors()))
+                forecast(
+                                now.getDescriptorsLimit() - now.getDescriptors(),
+                                sample -> same.apply(sample)
+                                        .filter(each -> each.hasDescriptors() && now.hasDescriptors())
+                                        .map(each -> (long) each.getDescriptors()))
                         .map(found -> dated(
                                 risk,
                                 found,
@@ -171,8 +183,8 @@ public final class Forecasts {
 
     /** @param used how much a sample says is in use */
     private Optional<Forecast> forecast(long free, Function<HostSample, Optional<Long>> used) {
-        Function<HostSample, Optional<Growth.Point>> point = sample -> used.apply(sample)
-                .map(amount -> new Growth.Point(Timestamps.toNanos(sample.getStart()), -amount));
+        Function<HostSample, Optional<Growth.Point>> point = sample ->
+                used.apply(sample).map(amount -> new Growth.Point(Timestamps.toNanos(sample.getStart()), -amount));
         Optional<Growth.Point> yesterday = newest(DAY_MILLIS, point);
         List<Forecast> found = new ArrayList<>();
         for (Duration window : WINDOWS) {

@@ -1,10 +1,10 @@
 package io.gossamer.host.resources;
 
-import java.util.stream.IntStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 
 /** Forecasts when a resource runs out. It trusts only steady use, and looks ahead no further than twelve times what it has seen. */
 final class Growth {
@@ -71,6 +71,8 @@ final class Growth {
             Point to = bounds.get(third + 1);
             rate = Math.min(rate, (from.free() - to.free()) * 1e9 / (to.nanos() - from.nanos()));
         }
-        return rate > 0 && free / rate <= LOOK_AHEAD * windowSeconds ? OptionalDouble.of(free / rate) : OptionalDouble.empty();
+        return rate > 0 && free / rate <= LOOK_AHEAD * windowSeconds
+                ? OptionalDouble.of(free / rate)
+                : OptionalDouble.empty();
     }
 }

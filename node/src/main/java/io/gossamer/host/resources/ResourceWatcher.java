@@ -240,7 +240,10 @@ public final class ResourceWatcher {
                         rule,
                         id,
                         rule.parameter(config, "sustain_seconds"),
-                        () -> rule.condition(id, subject, (id.startsWith("/") ? "The array " : "The ZFS pool ") + subject + " " + trouble));
+                        () -> rule.condition(
+                                id,
+                                subject,
+                                (id.startsWith("/") ? "The array " : "The ZFS pool ") + subject + " " + trouble));
             }
         });
     }

@@ -25,13 +25,19 @@ final class HostRisks {
     private HostRisks() {}
 
     /** Degraded arrays and failed units, also those that raise no alert because they had failed before the daemon first ran. */
-    static List<Risk> present(String node, List<HostCondition> conditions, List<Program> programs, HostWatchConfig config) {
+    static List<Risk> present(
+            String node, List<HostCondition> conditions, List<Program> programs, HostWatchConfig config) {
         List<Risk> risks = new ArrayList<>();
         for (HostCondition condition : conditions) {
             if (condition.getRule().equals(HostRule.HOST_ARRAY_DEGRADED.label())) {
                 String id = condition.getId();
                 risks.add(RiskKind.ARRAY
-                        .of(node, id, "Replace the failed disk. `" + (id.startsWith("/") ? "mdadm --detail " : "zpool status ") + id + "` names it.")
+                        .of(
+                                node,
+                                id,
+                                "Replace the failed disk. `"
+                                        + (id.startsWith("/") ? "mdadm --detail " : "zpool status ") + id
+                                        + "` names it.")
                         .setSummary(condition.getSummary())
                         .setPresent(true)
                         .build());
@@ -40,11 +46,19 @@ final class HostRisks {
         for (Program program : programs) {
             String unit = program.getUnit();
             boolean ignored = Stream.of(unit, unit.replaceFirst("\\.service$", ""), program.getName())
-                    .anyMatch(name -> config.ignored().stream().anyMatch(pattern -> HostWatchConfig.matches(pattern, name)));
+                    .anyMatch(name ->
+                            config.ignored().stream().anyMatch(pattern -> HostWatchConfig.matches(pattern, name)));
             if (!unit.isEmpty() && !ignored && program.getState().matches("failed|down|crash_loop")) {
                 risks.add(RiskKind.UNIT
-                        .of(node, unit, "Read `journalctl -u " + unit + "`. If it does not matter, run `systemctl reset-failed`.")
-                        .setSummary(program.getProblem().isEmpty() ? unit + " on " + node + " has failed" : program.getProblem())
+                        .of(
+                                node,
+                                unit,
+                                "Read `journalctl -u " + unit
+                                        + "`. If it does not matter, run `systemctl reset-failed`.")
+                        .setSummary(
+                                program.getProblem().isEmpty()
+                                        ? unit + " on " + node + " has failed"
+                                        : program.getProblem())
                         .setPresent(true)
                         .build());
             }

@@ -1,12 +1,5 @@
 package io.gossamer.host.watch;
 
-import io.gossamer.storage.database.StorageException;
-import io.gossamer.host.resources.Forecasts;
-import io.gossamer.inventory.RiskKind;
-import io.gossamer.proto.OverviewsGrpc;
-import io.gossamer.proto.HostRisksReply;
-import io.gossamer.proto.UpcomingRequest;
-import io.gossamer.host.programs.TimerState;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.core.events.Topic;
 import io.gossamer.core.membership.MembershipModule;
@@ -30,8 +23,10 @@ import io.gossamer.host.changes.HostChanges;
 import io.gossamer.host.programs.KnownPrograms;
 import io.gossamer.host.programs.ProgramWatcher;
 import io.gossamer.host.programs.SocketLimits;
+import io.gossamer.host.programs.TimerState;
 import io.gossamer.host.programs.UnitJournal;
 import io.gossamer.host.resources.BlindSources;
+import io.gossamer.host.resources.Forecasts;
 import io.gossamer.host.resources.ResourceWatcher;
 import io.gossamer.inventory.FailedUnit;
 import io.gossamer.inventory.HostRule;
@@ -42,6 +37,7 @@ import io.gossamer.inventory.Phrases;
 import io.gossamer.inventory.Pods;
 import io.gossamer.inventory.ProgramCopies;
 import io.gossamer.inventory.ProgramDirectory;
+import io.gossamer.inventory.RiskKind;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.network.links.LinksModule;
@@ -51,12 +47,16 @@ import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ForgetProgramRequest;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.HostPrograms;
+import io.gossamer.proto.HostRisksReply;
 import io.gossamer.proto.HostWatchGrpc;
 import io.gossamer.proto.NodeRef;
+import io.gossamer.proto.OverviewsGrpc;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.proto.ProgramsRequest;
 import io.gossamer.proto.SocketSample;
+import io.gossamer.proto.UpcomingRequest;
+import io.gossamer.storage.database.StorageException;
 import io.gossamer.text.Escape;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -178,7 +178,8 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
                     .flatMap(all ->
                             Stream.concat(all.programs().failure().stream(), all.resources().problems().stream()))
                     .toList());
-            registry.addProblems(() -> running().flatMap(all -> all.programs().timerProblem()).stream().toList());
+            registry.addProblems(() -> running().flatMap(all -> all.programs().timerProblem()).stream()
+                    .toList());
             registry.addProblems(() -> failing
                     ? List.of("Checks of this host fail, so its alerts are out of date. See the log.")
                     : List.of());
@@ -461,15 +462,26 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
                         watch))
                 .thenCompose(present -> context.scheduler().readers().submit(() -> {
                     long now = context.clock().wallMillis();
-                    ProcFiles.numberAfter(new ProcFiles(config.section(HostsConfig.SECTION).procfs()).text("stat"), "btime")
-                            .ifPresent(boot -> HostRisks.reboot(node, root(), 1000 * boot, now).ifPresent(reply::addRisks));
+                    ProcFiles.numberAfter(
+                                    new ProcFiles(config.section(HostsConfig.SECTION)
+                                                    .procfs())
+                                            .text("stat"),
+                                    "btime")
+                            .ifPresent(boot -> HostRisks.reboot(node, root(), 1000 * boot, now)
+                                    .ifPresent(reply::addRisks));
                     try {
                         return reply.addAllRisks(present)
                                 .addAllRisks(new Forecasts(node, range -> hosts.readWithPrograms(range, 0), now)
-                                        .risks(watch::watchesMount, HostRule.HOST_DISK_FILLING.parameter(config, "used_ratio")))
+                                        .risks(
+                                                watch::watchesMount,
+                                                HostRule.HOST_DISK_FILLING.parameter(config, "used_ratio")))
                                 .build();
                     } catch (StorageException e) {
-                        throw new CallFailure(CallFailure.Kind.UNAVAILABLE, "failed to read host history: " + e.getMessage(), "see the node's log", e);
+                        throw new CallFailure(
+                                CallFailure.Kind.UNAVAILABLE,
+                                "failed to read host history: " + e.getMessage(),
+                                "see the node's log",
+                                e);
                     }
                 }));
     }

@@ -95,7 +95,11 @@ public final class PushNotifier extends BlockingNotifier {
 
     /** @param envelope the fields of a request besides the title, the message and the priority */
     private record Service(
-            Url url, Map<String, String> headers, Priorities priorities, int textMax, Function<Push, JsonObject> envelope) {}
+            Url url,
+            Map<String, String> headers,
+            Priorities priorities,
+            int textMax,
+            Function<Push, JsonObject> envelope) {}
 
     private record Push(int level, int priority, String link) {}
 

@@ -81,7 +81,9 @@ class HostsIT {
     void aDegradedArrayAlertsAndIsListedAsUpcoming(@TempDir Path directory) throws Exception {
         new KernelTree(directory)
                 .cpu(0, 0, 0)
-                .write("proc/mdstat", "md0 : active raid1 sdb1[1](F) sda1[0]\n      1046528 blocks super 1.2 [2/1] [U_]")
+                .write(
+                        "proc/mdstat",
+                        "md0 : active raid1 sdb1[1](F) sda1[0]\n      1046528 blocks super 1.2 [2/1] [U_]")
                 .write("proc/spl/kstat/zfs/scratch/state", "DEGRADED");
         Map<String, String> settings = Map.of(
                 "host.procfs", directory + "/proc",
@@ -91,9 +93,12 @@ class HostsIT {
                 "alerting.rules", "{host_array_degraded: {parameters: {sustain_seconds: 0}}}");
         String summary = "The array /dev/md0 on n1 is degraded: it has 1 of its 2 disks; sdb1 failed";
         try (EmbeddedNode n1 = EmbeddedNode.start(directory, "n1", settings)) {
-            await().atMost(Duration.ofSeconds(60)).until(() -> get(n1, "/api/v1/alerts").contains(summary));
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> get(n1, "/api/v1/alerts").contains(summary));
 
-            assertThat(get(n1, "/api/v1/upcoming")).contains(summary, "mdadm --detail /dev/md0").doesNotContain("scratch");
+            assertThat(get(n1, "/api/v1/upcoming"))
+                    .contains(summary, "mdadm --detail /dev/md0")
+                    .doesNotContain("scratch");
         }
     }
 }

@@ -197,6 +197,7 @@ class JobStateTest {
 
         assertThat(job.anomaly(TimerRecordsTest.LIMITS, at("17T03:00:00")))
                 .contains("Job backup on db-1 ended at 02:00 UTC after only 5 seconds; it usually takes 10 minutes");
-        assertThat(job.toJob(TimerRecordsTest.LIMITS, at("17T03:00:00")).getDurationSeconds()).isEqualTo(5);
+        assertThat(job.toJob(TimerRecordsTest.LIMITS, at("17T03:00:00")).getDurationSeconds())
+                .isEqualTo(5);
     }
 }

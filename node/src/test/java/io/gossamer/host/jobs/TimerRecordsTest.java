@@ -30,7 +30,10 @@ class TimerRecordsTest {
     private Job read(long now) {
         OptionalLong next = active.isPresent() ? OptionalLong.of(due) : OptionalLong.empty();
         record = TimerRecords.update(
-                record, new TimerState("backup.timer", schedule, active, next, MINUTE, attempt, attempt, true, run), "db-1", now);
+                record,
+                new TimerState("backup.timer", schedule, active, next, MINUTE, attempt, attempt, true, run),
+                "db-1",
+                now);
         return JobState.of(record).toJob(LIMITS, now);
     }
 
@@ -38,7 +41,8 @@ class TimerRecordsTest {
         long start = due;
         due += DAY;
         attempt = OptionalLong.of(start);
-        run = Optional.of(new TimerState.Run(start, OptionalLong.of(millis), result, OptionalInt.of(0), List.of(errors)));
+        run = Optional.of(
+                new TimerState.Run(start, OptionalLong.of(millis), result, OptionalInt.of(0), List.of(errors)));
         return read(start + millis + MINUTE);
     }
 
@@ -49,7 +53,8 @@ class TimerRecordsTest {
             assertThat(job.getState()).as("day %d", day).isEqualTo("ok");
         }
         assertThat(record.getSuccessesCount()).isLessThanOrEqualTo(12);
-        assertThat(night(20_000, "success").getProblem()).endsWith("after only 20 seconds; it usually takes 10 minutes");
+        assertThat(night(20_000, "success").getProblem())
+                .endsWith("after only 20 seconds; it usually takes 10 minutes");
         assertThat(night(1_300 * MINUTE, "success").getProblem()).contains("after 22 hours");
         assertThat(night(10 * MINUTE, "success").getState()).isEqualTo("ok");
     }
@@ -67,19 +72,26 @@ class TimerRecordsTest {
         run = Optional.empty();
         due += DAY;
         assertThat(read(due - DAY / 2).getProblem()).endsWith("(interrupted)");
-        assertThat(JobState.of(record).failure(due)).as("a timer's unit alerts by itself").isEmpty();
+        assertThat(JobState.of(record).failure(due))
+                .as("a timer's unit alerts by itself")
+                .isEmpty();
     }
 
     @Test
     void onlyANewErrorIsUnusualAndOnlyForAWeek() {
         for (int day = 0; day < 5; day++) {
-            assertThat(night(MINUTE, "success", "tar: /tmp/f" + day + ": Cannot stat 'a b" + day + "'").getState()).isEqualTo("ok");
+            assertThat(night(MINUTE, "success", "tar: /tmp/f" + day + ": Cannot stat 'a b" + day + "'")
+                            .getState())
+                    .isEqualTo("ok");
         }
         for (int day = 0; day < 7; day++) {
-            assertThat(night(MINUTE, "success", "pg_dump: error: connection refused").getProblem())
+            assertThat(night(MINUTE, "success", "pg_dump: error: connection refused")
+                            .getProblem())
                     .contains("but logged a new error", "connection refused");
         }
-        assertThat(night(MINUTE, "success", "pg_dump: error: connection refused").getState()).isEqualTo("ok");
+        assertThat(night(MINUTE, "success", "pg_dump: error: connection refused")
+                        .getState())
+                .isEqualTo("ok");
     }
 
     @Test
@@ -116,7 +128,9 @@ class TimerRecordsTest {
         active = OptionalLong.empty();
 
         assertThat(read(due - MINUTE).getState()).isEqualTo("stopped");
-        assertThat(JobState.of(record).miss(due + DAY)).as("only its host decides").isEmpty();
+        assertThat(JobState.of(record).miss(due + DAY))
+                .as("only its host decides")
+                .isEmpty();
         assertThat(read(due + 3 * MINUTE).getProblem()).contains("did not run", "its timer is stopped");
     }
 }

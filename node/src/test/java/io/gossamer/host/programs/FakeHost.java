@@ -1,8 +1,5 @@
 package io.gossamer.host.programs;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import io.gossamer.proto.ProgramSample;
 import io.gossamer.core.os.Cgroups;
 import io.gossamer.core.os.ProcFiles;
 import io.gossamer.core.os.sockets.HostAddress;
@@ -10,6 +7,7 @@ import io.gossamer.core.os.sockets.TcpSocket;
 import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.inventory.Pods;
 import io.gossamer.proto.HostCondition;
+import io.gossamer.proto.ProgramSample;
 import io.gossamer.proto.SocketSample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,8 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A directory in the formats of /proc, scanned in virtual time. */
 final class FakeHost implements Exit.Source {
@@ -258,7 +258,9 @@ final class FakeHost implements Exit.Source {
                 createdGroups.clear();
                 if (full) {
                     used.addAll(meter.add(
-                            new ProgramMeter.Scan(discovery.families(), Set.of(), Map.of()), ProgramMeter.PERIOD, seconds * 1000));
+                            new ProgramMeter.Scan(discovery.families(), Set.of(), Map.of()),
+                            ProgramMeter.PERIOD,
+                            seconds * 1000));
                 }
             }
             tracker.problems().stream()

@@ -48,11 +48,14 @@ class ProgramMeterTest {
         host.write("sys/fs/cgroup" + CRON + "/io.stat", "8:0 rbytes=70 wbytes=10 rios=1\n");
         host.write("sys/dev/block/253:0/slaves/sda1", "");
         host.pass(122);
-        assertThat(last("cron").getCpuSeconds()).as("the time before the first scan").isZero();
+        assertThat(last("cron").getCpuSeconds())
+                .as("the time before the first scan")
+                .isZero();
 
         ticks(11, 705);
         cpu(CRON, 510);
-        host.write("sys/fs/cgroup" + CRON + "/io.stat", "253:0 rbytes=30 wbytes=990\n8:0 rbytes=100 wbytes=1000 rios=2\n");
+        host.write(
+                "sys/fs/cgroup" + CRON + "/io.stat", "253:0 rbytes=30 wbytes=990\n8:0 rbytes=100 wbytes=1000 rios=2\n");
         host.pass(60);
 
         assertThat(last("pg_dump").getCpuSeconds()).isEqualTo(7);
@@ -94,7 +97,9 @@ class ProgramMeterTest {
 
         assertThat(host.used).hasSize(ProgramSamples.STORED_MAX + 1);
         assertThat(last("p199").getCpuSeconds()).isEqualTo(1.99f);
-        assertThat(host.used.stream().mapToDouble(ProgramSample::getCpuSeconds).sum()).isCloseTo(149.5, within(0.01));
-        assertThat(host.used.stream().mapToLong(ProgramSample::getMemoryBytes).sum()).isEqualTo(100 * 250 * 4096);
+        assertThat(host.used.stream().mapToDouble(ProgramSample::getCpuSeconds).sum())
+                .isCloseTo(149.5, within(0.01));
+        assertThat(host.used.stream().mapToLong(ProgramSample::getMemoryBytes).sum())
+                .isEqualTo(100 * 250 * 4096);
     }
 }
