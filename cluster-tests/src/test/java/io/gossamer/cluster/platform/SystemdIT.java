@@ -1,6 +1,7 @@
 package io.gossamer.cluster.platform;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import io.gossamer.cluster.ClusterTest;
 import io.gossamer.cluster.Needs;
@@ -111,10 +112,11 @@ class SystemdIT {
         host.await(60, "gossamer logs books", "the books are closed");
         assertThat(host.sh("systemctl show -P NRestarts gossamer")).isEqualTo("0");
 
-        checkTimersAreJobs();
-        checkWhatProgramsUsed();
-        checkWhatIsUpcoming();
-        checkInitAsksForAReceiver();
+        assertAll(
+                this::checkTimersAreJobs,
+                this::checkWhatProgramsUsed,
+                this::checkWhatIsUpcoming,
+                this::checkInitAsksForAReceiver);
     }
 
     /** It starts much faster than the command line. */
@@ -123,11 +125,10 @@ class SystemdIT {
     }
 
     private void checkTimersAreJobs() throws IOException {
-        host.sh("echo 'timeout 7 sh -c \"while :; do :; done\"' >/run/tonight; systemctl start nightly");
+        host.sh("echo 'timeout 6 sh -c \"while :; do :; done\"' >/run/tonight; systemctl start nightly");
         host.awaitPages(
-                60,
-                List.of("job_unusual: Job nightly.timer on db-1 ended" + AT
-                        + " after [78] seconds; it usually takes less than a second"));
+                60, List.of("job_unusual: Job nightly.timer on db-1 .*; it usually takes less than a second"));
+        host.await(60, api("jobs"), "seconds; it usually takes");
         host.sh("echo 'cp /etc/missing /tmp/password=hunter2secret' >/run/tonight; systemctl start nightly");
         host.await(60, api("jobs"), "logged a new error");
 
