@@ -338,12 +338,12 @@ final class ReadingIT {
                   { sum: sample("shop", 18, 300), cpuCores: 0.1, memoryGrowthBytes: "200000000" }] }] });
                 """);
         browser.go("#/node/n1");
-        expect(texts("#usage td"), "<b>backup</b>|50%|10 MB|–|2.00 GB|–|0|shop|10%|300 MB|+200 MB|–|–|0");
+        expect(texts("#usage .scroll td"), "<b>backup</b>|50%|10 MB|–|2.00 GB|–|0|shop|10%|300 MB|+200 MB|–|–|0");
         browser.size(390, 800);
         browser.click("[data-figure=Growth]");
-        expect(texts("#usage td:first-child"), "shop|<b>backup</b>");
+        expect(texts("#usage .scroll td:first-child"), "shop|<b>backup</b>");
         expectText("#usage figure", "shop");
-        expect("document.querySelector('#usage table').getBoundingClientRect().right <= innerWidth", true);
+        expect("document.querySelector('#usage .scroll table').getBoundingClientRect().right <= innerWidth", true);
         expect("document.documentElement.scrollWidth <= innerWidth", true);
         browser.script("document.querySelector('#usage').scrollIntoView({ block: 'center' })");
         picture("usage-phone");

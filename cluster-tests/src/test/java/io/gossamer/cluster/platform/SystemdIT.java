@@ -133,7 +133,6 @@ class SystemdIT {
         host.await(60, api("jobs"), "logged a new error");
 
         String jobs = host.sh("gossamer jobs || true");
-        System.out.println(jobs);
         assertThat(jobs)
                 .containsPattern("nightly.timer +unusual +OnCalendar=2090-01-01 02:00:00 +db-1")
                 .containsPattern("dump.timer +failed +OnActiveSec=1s")
@@ -144,14 +143,13 @@ class SystemdIT {
     private void checkWhatProgramsUsed() throws IOException {
         host.await(60, api("program-usage?node=db-1"), "\"nightly\"");
         String usage = host.sh("gossamer programs db-1 --since 1h");
-        System.out.println(usage);
         assertThat(usage)
                 .as("processes that live for milliseconds count under their unit")
                 .containsPattern("db-1 +crunch +[1-9][\\d.]*%")
                 .containsPattern("db-1 +nightly +(0\\.)?[1-9][\\d.]*%")
-                .containsPattern("Most memory: gossamer")
+                .contains("Most memory: gossamer", "Most disk I/O: ")
                 .doesNotContain("sha1sum");
-        assertThat(host.sh("gossamer promql 'max_over_time(gossamer_program_cpu_cores[1h]) > 0.005'"))
+        assertThat(host.sh("gossamer query 'gossamer_program_cpu_cores > 0.005'"))
                 .contains("crunch");
     }
 
@@ -164,7 +162,6 @@ class SystemdIT {
                 """);
         host.await(60, api("upcoming"), "certificate of shop");
         String upcoming = host.sh("gossamer upcoming || echo exit $?");
-        System.out.println(upcoming);
         assertThat(upcoming)
                 .containsSubsequence(
                         "Now",
@@ -186,7 +183,6 @@ class SystemdIT {
                 printf 'gotify\\n%s\\nA1b2C3\\n' | script -qec 'gossamer init --service --no-calls' /dev/null
                 gossamer config show
                 """.formatted(SystemdHost.WEBHOOK));
-        System.out.println(output);
         assertThat(output)
                 .containsSubsequence("Where should alerts go?", "A test message was delivered.", "type: gotify");
     }

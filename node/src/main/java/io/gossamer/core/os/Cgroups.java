@@ -192,7 +192,8 @@ public final class Cgroups {
                         : KernelFiles.number(words, writes + 1, 10).orElse(0);
             }
         }
-        return Optional.of(new Io(read, written));
+        // Newer kernels count in version 1 only for a disk on which some group has a limit, and otherwise show zeros.
+        return read + written == 0 && isVersion1("blkio") ? Optional.empty() : Optional.of(new Io(read, written));
     }
 
     private boolean isStacked(String device) {
