@@ -15,7 +15,6 @@ import io.gossamer.notify.Notifier;
 import io.gossamer.notify.Notifier.Delivery;
 import io.gossamer.notify.NotifyDriver;
 import io.gossamer.notify.template.JsonValues;
-import io.gossamer.notify.template.MessageModel;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.text.Url;
 import jakarta.mail.internet.MimeUtility;
@@ -100,7 +99,7 @@ class HttpReceiversTest {
                 .extracting(request -> request.json().get("priority").toString())
                 .containsExactly(priorities.split(" "));
         assertThat(sink.accepted("/").get(0).json().get("message").getAsString())
-                .doesNotContain(MessageModel.headline(alert("firing", "db1")));
+                .doesNotContain("db1 is unreachable");
     }
 
     @Test

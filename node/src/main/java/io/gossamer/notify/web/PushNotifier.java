@@ -108,7 +108,6 @@ public final class PushNotifier extends BlockingNotifier {
     private final List<Integer> priorities;
     private final MessageTemplate title;
     private final MessageTemplate text;
-    private final boolean defaultText;
 
     private PushNotifier(ReceiverSettings settings, ReceiverContext context, Service service)
             throws WrongValueException {
@@ -117,8 +116,7 @@ public final class PushNotifier extends BlockingNotifier {
         http = new HttpReceiver(settings, context, service.url());
         priorities = service.priorities().read(settings);
         title = new MessageTemplate(settings.get(ReceiverSettings.TITLE), Escape::line);
-        text = settings.text(Escape::line);
-        defaultText = settings.find(ReceiverSettings.TEXT).isEmpty();
+        text = settings.text(settings.get(ReceiverSettings.TITLE), Escape::line);
     }
 
     @Override
@@ -126,10 +124,9 @@ public final class PushNotifier extends BlockingNotifier {
         MessageModel model = model(message);
         // A test is meant to be heard.
         int level = message.kind() == Message.Kind.TEST ? 2 : level(model.mostUrgent());
-        String heading = title.renderOrTitle(model, TITLE_MAX);
         JsonObject body = service.envelope().apply(new Push(level, priorities.get(level), model.link()));
-        body.addProperty("title", heading);
-        body.addProperty("message", body(model, heading));
+        body.addProperty("title", title.renderOrTitle(model, TITLE_MAX));
+        body.addProperty("message", body(model));
         body.addProperty("priority", priorities.get(level));
         return http.post(service.headers(), body.toString());
     }
@@ -142,18 +139,13 @@ public final class PushNotifier extends BlockingNotifier {
         return alert.getLapsed() ? Math.min(2, Message.level(alert)) : 0;
     }
 
-    /** A lock screen shows only a few lines, so the first must not repeat the title. The services reject an empty text. */
-    private String body(MessageModel model, String heading) {
+    /** The services reject an empty text. */
+    private String body(MessageModel model) {
         String body = text.render(model, service.textMax());
         for (int max = service.textMax() * 3 / 4;
                 new JsonPrimitive(body).toString().getBytes(UTF_8).length > TEXT_BYTES_MAX;
                 max = max * 3 / 4) {
             body = text.render(model, max);
-        }
-        String headline = Escape.line(MessageModel.headline(model.mostUrgent()));
-        String first = body.lines().findFirst().orElse("");
-        if (defaultText && model.size() == 1 && heading.endsWith(headline) && first.endsWith(headline)) {
-            body = body.substring(first.length()).strip();
         }
         return body.isEmpty() ? model.link() : body;
     }
