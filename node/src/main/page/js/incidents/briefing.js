@@ -46,6 +46,21 @@ function withLocalTime(text, end) {
   });
 }
 
+/** @typedef {{start: string, end: string, lines: string[], asUsual: string, opinion?: {model: string, component: string, lines: string[], sentence: string}}} Page */
+
+/** What the incident has kept of the time of its message. It outlasts the logs and calls. @param {{page?: Page}} props */
+export function Seen({ page }) {
+  if (!page?.lines.length) return null;
+  const { opinion } = page;
+  const list = (/** @type {string[]} */ lines) => html`<ul class="list evidence">${lines.map((text) => html`<li><span>${withLocalTime(text, page.end)}</span></li>`)}</ul>`;
+  return html`<${Card} title="Seen when it was sent" id="seen">
+    <p class="soft small wrap">From ${clock(page.start)} to ${clock(page.end)}, the most telling first</p>
+    ${list(page.lines)}
+    ${page.asUsual && html`<p class="wrap"><b>As usual:</b> ${page.asUsual}</p>`}
+    ${opinion?.component && html`<h3>The model ${opinion.model} suspects ${opinion.component}</h3>
+      ${opinion.sentence && html`<p class="wrap">It says: "${opinion.sentence}"</p>`}${list(opinion.lines)}`}<//>`;
+}
+
 /** @param {{onset: string}} props */
 export function Briefing({ onset }) {
   const { data, failure } = useBriefing(Date.parse(onset));

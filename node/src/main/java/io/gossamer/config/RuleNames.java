@@ -65,6 +65,7 @@ public final class RuleNames {
     public static final RuleNames CONFIGURABLE = BUILT_IN.rule("host_disk_full", Map.of("forecast_seconds", SECONDS))
             .rule("host_disk_filling", Map.of("used_ratio", RATIO, "forecast_seconds", SECONDS))
             .rule("host_read_only")
+            .rule("host_array_degraded", Map.of("sustain_seconds", SECONDS))
             .rule("host_memory", Map.of("used_ratio", RATIO, "sustain_seconds", SECONDS))
             .rule("host_oom_kill")
             .rule("host_cpu", Map.of("used_ratio", RATIO, "sustain_seconds", SECONDS))
@@ -91,7 +92,18 @@ public final class RuleNames {
             .rule("workload_degraded", Map.of("sustain_seconds", SECONDS, "starting_seconds", SECONDS))
             .rule("workload_node_not_ready", Map.of("sustain_seconds", SECONDS))
             .rule("job_missed")
-            .rule("job_failed");
+            .rule("job_failed")
+            .rule(
+                    "job_unusual",
+                    Map.of(
+                            "factor",
+                            new Parameter(1.1, 1_000),
+                            "longer_seconds",
+                            SECONDS,
+                            "shorter_seconds",
+                            SECONDS,
+                            "runs_min",
+                            new Parameter(1, 7)));
 
     /** The rules about hosts, programs and jobs. */
     public static final Set<String> OF_HOSTS = CONFIGURABLE.names().stream()

@@ -243,7 +243,9 @@ final class Modules implements AutoCloseable {
         WorkloadsModule workloads =
                 add(new WorkloadsModule(context, membership, alerting.detectors(), kubernetes, docker));
         add(observer);
-        add(new JobsModule(context, membership, replication, alerting.detectors(), telemetry::requireSender));
+        JobsModule jobs =
+                add(new JobsModule(context, membership, replication, alerting.detectors(), telemetry::requireSender));
+        hostWatch.timers().subscribe(jobs::updateTimers);
 
         TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));
 
@@ -342,7 +344,7 @@ final class Modules implements AutoCloseable {
         add(new EventsModule(events, scheduler.workers(), EventFeed.SUBSCRIBERS_MAX, apiTally));
         add(new MeshConfigModule(context, replication, membership::view, meshConfig, local, reload::use));
         StatusModule status = add(new StatusModule(context, membership, replication, links, alerting));
-        add(new OverviewModule(context, status, replication, links, targets, alerting, diagnosis));
+        add(new OverviewModule(context, status, replication, links, targets, alerting, diagnosis, hostWatch));
     }
 
     private void register(Lifecycle lifecycle) {

@@ -86,6 +86,7 @@ public final class FirstStep {
             case "program_descriptors" -> "Restart " + subject + ", or raise its limit of open files.";
             case "error_flood" -> "Read the log of " + subject + ".";
             case "host_disk_full", "host_disk_filling" -> "Free space on " + subject + ".";
+            case "host_array_degraded" -> "Replace the failed disk of " + subject + ", and check your backups.";
             case "target_down" -> "Check that " + subject + " is running, and read its logs.";
             case "target_unreachable_from" ->
                 "Check the firewalls, routes and DNS of the hosts that cannot reach " + subject + ".";
@@ -99,6 +100,7 @@ public final class FirstStep {
             case "workload_unschedulable" -> "Add a node, or lower what " + subject + " requests.";
             case "workload_volume_full" -> "Free space on the volume of " + subject + ", or enlarge its claim.";
             case "job_failed", "workload_job_failed" -> "Read the output of " + subject + ", and run it again.";
+            case "job_unusual" -> "Read the output of " + subject + ", and check its result.";
             case "job_missed" -> "Check the scheduler and the host that run " + subject + ".";
             default -> "";
         };

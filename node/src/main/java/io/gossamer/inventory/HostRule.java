@@ -27,6 +27,7 @@ public enum HostRule {
             "a file system's space or inodes exceed used_ratio, or exceed 75% and will run out within forecast_seconds",
             Map.of("used_ratio", 0.9, "forecast_seconds", 28_800.0)),
     HOST_READ_ONLY("critical", 30, "a file system has turned read-only", Map.of()),
+    HOST_ARRAY_DEGRADED("warning", 30, "an md array or a ZFS pool has lost a disk", Map.of("sustain_seconds", 60.0)),
     HOST_MEMORY(
             "critical",
             60,
@@ -98,7 +99,12 @@ public enum HostRule {
             Map.of("sustain_seconds", 300.0, "starting_seconds", 900.0)),
     WORKLOAD_NODE_NOT_READY("critical", 30, "a Kubernetes node is not ready", Map.of("sustain_seconds", 120.0)),
     JOB_MISSED("warning", 0, "a job did not run on schedule, or did not finish", Map.of()),
-    JOB_FAILED("warning", 0, "a job's latest run failed", Map.of());
+    JOB_FAILED("warning", 0, "a job's latest run failed", Map.of()),
+    JOB_UNUSUAL(
+            "warning",
+            0,
+            "a job's run is far longer or shorter than its earlier ones, or a timer's run logs a new error and succeeds",
+            Map.of("factor", 3.0, "longer_seconds", 300.0, "shorter_seconds", 30.0, "runs_min", 7.0));
 
     /** The programs that an alert's first summary named, where it has no label {@code program}. */
     public static final String PROGRAMS_LABEL = "programs";

@@ -20,6 +20,7 @@ import io.gossamer.inventory.targets.ScrapeRegistry;
 import io.gossamer.metrics.builtin.HostSource;
 import io.gossamer.metrics.builtin.LinkSource;
 import io.gossamer.metrics.builtin.NodeSource;
+import io.gossamer.metrics.builtin.ProgramSource;
 import io.gossamer.metrics.copy.CopiedSeries;
 import io.gossamer.metrics.copy.LostTargets;
 import io.gossamer.metrics.copy.SeriesFeed;
@@ -163,6 +164,7 @@ public final class MetricsModule implements NodeModule, ScrapeRegistry {
     public void addSources(
             HostsModule hosts, HistoryStore history, Supplier<ControlView> control, List<Topic<?>> requests) {
         source.add(new HostSource(this::ownLabels, context.clock(), hosts::read));
+        source.add(new ProgramSource(this::ownLabels, context.clock(), hosts::readWithPrograms));
         source.add(new LinkSource(this::ownLabels, context.clock(), history, membership::view, control));
         requests.forEach(topic -> topic.subscribe(any -> self.start()));
     }

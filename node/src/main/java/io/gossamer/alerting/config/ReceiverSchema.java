@@ -22,6 +22,7 @@ import io.gossamer.notify.web.ChatNotifier;
 import io.gossamer.notify.web.GroupWebhookNotifier;
 import io.gossamer.notify.web.Heartbeat;
 import io.gossamer.notify.web.PagerDutyNotifier;
+import io.gossamer.notify.web.PushNotifier;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ public final class ReceiverSchema implements ValueType<ReceiverSettings> {
             ChatNotifier.TEAMS,
             ChatNotifier.DISCORD,
             ChatNotifier.TELEGRAM,
+            PushNotifier.NTFY,
+            PushNotifier.PUSHOVER,
+            PushNotifier.GOTIFY,
             PagerDutyNotifier.TYPE,
             AlertmanagerNotifier.TYPE,
             GroupWebhookNotifier.TYPE,

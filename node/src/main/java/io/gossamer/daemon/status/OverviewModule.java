@@ -8,6 +8,7 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.diagnosis.DiagnosisModule;
+import io.gossamer.host.watch.HostWatchModule;
 import io.gossamer.model.RaftView;
 import io.gossamer.network.links.LinkTotals;
 import io.gossamer.network.links.LinksModule;
@@ -19,10 +20,10 @@ import io.gossamer.proto.LinkStatus;
 import io.gossamer.proto.OverviewReply;
 import io.gossamer.proto.OverviewsGrpc;
 import io.gossamer.proto.StatusReply;
+import io.gossamer.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /** Serves the home page's overview, and names the worst incident in {@code status}, from the same list. */
@@ -35,13 +36,14 @@ public final class OverviewModule implements NodeModule {
 
     private record Links(LinkTotals totals, List<LinkStatus> worst) {}
 
-    private final LongSupplier wallMillis;
     private final StatusModule status;
     private final ReplicationModule replication;
     private final SlowValue<Links> links;
     private final TargetsModule targets;
     private final AlertingModule alerting;
     private final DiagnosisModule diagnosis;
+    private final HostWatchModule hosts;
+    private final Clock clock;
     private volatile boolean caughtUp;
 
     public OverviewModule(
@@ -51,8 +53,10 @@ public final class OverviewModule implements NodeModule {
             LinksModule links,
             TargetsModule targets,
             AlertingModule alerting,
-            DiagnosisModule diagnosis) {
-        this.wallMillis = context.clock()::wallMillis;
+            DiagnosisModule diagnosis,
+            HostWatchModule hosts) {
+        this.hosts = hosts;
+        clock = context.clock();
         this.status = status;
         this.replication = replication;
         this.links = new SlowValue<>(
@@ -74,6 +78,12 @@ public final class OverviewModule implements NodeModule {
                         OverviewsGrpc.getTargetOverviewMethod(),
                         Permission.READ,
                         (request, caller) -> targets.targets().thenApply(OverviewMapper::targets));
+        registry.rpcs()
+                .async(
+                        OverviewsGrpc.getUpcomingMethod(),
+                        Permission.READ,
+                        (request, caller) -> UpcomingService.list(
+                                hosts.risks(), registry.rpcs().reads(), clock.wallMillis()));
         registry.addStatusFields(this::nameWorst);
     }
 
@@ -96,7 +106,7 @@ public final class OverviewModule implements NodeModule {
                 .toBuilder()
                 .setCountingLinks(counted.isEmpty())
                 .setCatchingUp(catchingUp)
-                .setNow(Timestamps.fromMillis(wallMillis.getAsLong()))
+                .setNow(Timestamps.fromMillis(clock.wallMillis()))
                 .build();
     }
 

@@ -15,6 +15,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.host.programs.TimerState;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.ChangeReply;
@@ -26,11 +27,14 @@ import io.gossamer.proto.JobWatchGrpc;
 import io.gossamer.proto.JobsReply;
 import io.gossamer.text.Escape;
 import io.netty.handler.codec.http.HttpMethod;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Takes the reports of scheduled jobs on any node, and alerts on those that fail or do not run. */
 public final class JobsModule implements NodeModule {
@@ -40,6 +44,7 @@ public final class JobsModule implements NodeModule {
     private final DetectorRegistry rules;
     private final Consumer<Caller> admit;
     private final JobReplica replica;
+    private volatile @Nullable TimerJobs timers;
 
     /** @param admit throws for a caller that may not send telemetry */
     public JobsModule(
@@ -70,6 +75,8 @@ public final class JobsModule implements NodeModule {
                         .withParametersOf(JobWatchGrpc.getReportJobMethod())
                         .without("exit_code"))
                 .anyHost();
+        registry.addProblems(() -> Optional.ofNullable(timers).flatMap(jobs -> jobs.problem()).stream()
+                .toList());
         prepareReload(context.config()).run();
     }
 
@@ -77,15 +84,26 @@ public final class JobsModule implements NodeModule {
     public Runnable prepareReload(GossamerConfig config) {
         return rules.prepare(
                 "jobs",
-                Stream.of(HostRule.JOB_MISSED, HostRule.JOB_FAILED)
+                Stream.of(HostRule.JOB_MISSED, HostRule.JOB_FAILED, HostRule.JOB_UNUSUAL)
                         .filter(rule -> rule.isEnabled(config))
-                        .map(rule -> new JobDetector(rule, rule.definition(config), replica))
+                        .map(rule -> new JobDetector(rule, rule.definition(config), JobDurations.of(config), replica))
                         .toList());
     }
 
     @Override
     public void start() {
         replica.start();
+    }
+
+    /** Makes jobs of all of this host's timers. For one thread. */
+    public void updateTimers(List<TimerState> all) {
+        TimerJobs jobs = timers;
+        if (jobs == null) {
+            jobs = new TimerJobs(context.config().node().name(), context.clock(), replica);
+            timers = jobs;
+            context.scheduler().every(Duration.ofSeconds(3), "timer reports", jobs::flush);
+        }
+        jobs.update(all);
     }
 
     /** The event may be an exit code, so that a shell can append {@code $?}. */
@@ -157,10 +175,11 @@ public final class JobsModule implements NodeModule {
     }
 
     private CompletableFuture<JobsReply> list() {
+        JobDurations limits = JobDurations.of(context.config());
         return readAll()
                 .thenApply(all -> JobsReply.newBuilder()
                         .addAllJobs(jobsIn(all).stream()
-                                .map(job -> job.toJob(context.clock().wallMillis()))
+                                .map(job -> job.toJob(limits, context.clock().wallMillis()))
                                 .sorted(Comparator.comparing(Job::getName))
                                 .toList())
                         .addAllUnreached(all.unreached())

@@ -22,6 +22,7 @@ import io.gossamer.proto.HostPrograms;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramCall;
 import io.gossamer.proto.ProgramListener;
+import io.gossamer.proto.ProgramSample;
 import io.gossamer.proto.ProgramsRequest;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.text.Escape;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -45,6 +47,7 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,6 +99,12 @@ public final class ProgramWatcher implements AutoCloseable {
     /** The services that have a timer. */
     private Set<String> timers = Set.of();
 
+    private Set<String> addedTimers = Set.of();
+    private volatile @Nullable Timers timerReader;
+    private final UnitJournal journal;
+    private final ProgramMeter meter;
+    private List<ProgramSample> used = List.of();
+
     private final long ownPid;
     private final SocketSampler sampler;
     private int scansSinceSample = Integer.MAX_VALUE / 2;
@@ -125,6 +134,7 @@ public final class ProgramWatcher implements AutoCloseable {
             Services services,
             Consumer<Change> changes) {
         this.pods = pods;
+        this.journal = journal;
         this.limits = limits;
         this.node = node;
         this.clock = clock;
@@ -161,6 +171,21 @@ public final class ProgramWatcher implements AutoCloseable {
                         .setService(service(family).orElse(""))
                         .setStartedMillis(bootMillis + family.root().startTicks * 1000 / ProcessTable.TICKS_PER_SECOND),
                 ownPid);
+        meter = new ProgramMeter(proc, cgroups, table, new ProgramMeter.Names() {
+            @Override
+            public String of(Family family) {
+                Scope scope = family.scope();
+                boolean unnamed = !scope.container().isEmpty()
+                        && pods.find(scope.platformId()).isEmpty()
+                        && service(family).isEmpty();
+                return name(family) + (unnamed ? " (" + scope.shortContainer() + ")" : "");
+            }
+
+            @Override
+            public boolean isJob(String unit) {
+                return ProgramWatcher.this.isJob(unit);
+            }
+        });
         long[] range = proc.numbers("sys/net/ipv4/ip_local_port_range");
         // A range that was widened down into the ports of servers says nothing about them.
         long first = range.length == 2 ? Math.max(32_768, range[0]) : 32_768;
@@ -289,6 +314,7 @@ public final class ProgramWatcher implements AutoCloseable {
         ServerTracker.Scan scan = new ServerTracker.Scan(current, now, scannedMillis, full, isDuringOomKill(now));
         if (full && units.isPresent()) {
             timers = unitFiles.names("timer");
+            addedTimers = unitFiles.added("timer");
         }
         nameInstances(listening, full);
         tracker.update(listening, discovery.families(), scan);
@@ -302,8 +328,10 @@ public final class ProgramWatcher implements AutoCloseable {
                 .filter(unit -> tracker.servers().stream()
                         .noneMatch(server -> server.listening != null && server.name.equals(unit.program())))
                 .toList();
+        meter.readShortRuns(unitGroups.takeCreated(), now / 1_000_000);
         if (full) {
             fullScanNanos = now;
+            measureUse(now);
             bootMillis = scannedMillis
                     - 10
                             * ProcFiles.numberAfter(proc.text("uptime").replace(".", ""), "")
@@ -314,6 +342,51 @@ public final class ProgramWatcher implements AutoCloseable {
                     (scannedMillis - bootMillis) * ProcessTable.TICKS_PER_SECOND / 1000,
                     this::recordRenewal);
         }
+    }
+
+    /** The timers that an administrator has added, if it is time to read them. Call it after each scan. */
+    public Optional<List<TimerState>> readTimers() {
+        long now = clock.monotonicNanos() / 1_000_000;
+        Timers reader = timerReader;
+        if (reader == null && !addedTimers.isEmpty()) {
+            reader = new Timers(journal, now);
+            timerReader = reader;
+        }
+        return reader == null ? Optional.empty() : reader.read(addedTimers, config, now, clock.wallMillis());
+    }
+
+    /** Any thread. */
+    public Optional<String> timerProblem() {
+        Timers reader = timerReader;
+        return reader == null ? Optional.empty() : reader.problem();
+    }
+
+    private void measureUse(long nowNanos) {
+        Set<ProcessEntry> serving = new HashSet<>();
+        Map<String, Integer> restarts = new HashMap<>();
+        for (Server server : tracker.servers()) {
+            serving.add(server.process);
+            // A container that only its id names has its restarts counted by its control group.
+            if (server.scope.container().isEmpty()
+                    || pods.find(server.scope.platformId()).isPresent()) {
+                restarts.merge(server.name, server.restarts, Integer::sum);
+            }
+        }
+        for (UnixServers.Entry server : unixServers.all()) {
+            server.families.forEach(family -> serving.add(family.root()));
+            restarts.merge(server.name, server.restarts, Integer::sum);
+        }
+        used = meter.add(
+                new ProgramMeter.Scan(discovery.families(), serving, restarts),
+                Collections.min(List.of(ProgramMeter.PERIOD, config.establishedAfter())),
+                nowNanos / 1_000_000);
+    }
+
+    /** What each program has used in a period that the latest scan has ended, or nothing. */
+    public List<ProgramSample> takeUse() {
+        List<ProgramSample> taken = used;
+        used = List.of();
+        return taken;
     }
 
     /**

@@ -4,7 +4,9 @@ import io.gossamer.inventory.LastLines;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.internal.LogSelection;
+import io.gossamer.text.Escape;
 import io.opentelemetry.proto.common.v1.KeyValue;
+import io.opentelemetry.proto.logs.v1.SeverityNumber;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -12,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** What the journal has lately said of each systemd unit. It stays empty where the journal is not followed. Thread-safe. */
 public final class UnitJournal {
@@ -25,9 +28,20 @@ public final class UnitJournal {
     private static final long BURST_MILLIS = 10_000;
     private static final int REMEMBERED_MAX = 1_024;
 
+    private static final int ERRORS_MAX = 16;
+
+    /** Whatever a script prints has the priority "info". These words report an error, and are seldom part of a total or a file's name. */
+    private static final Pattern ERROR = Pattern.compile(
+            "(?i)(?<![\\w/.-])(?<!\\b(?:no|0|without) )(?:error|fatal|panic)(?:]|:(?! *0\\b)| (?!0\\b|log))"
+                    + "|\\b(?:cannot|can't|could not|couldn't|unable to|failed to) |permission denied|access denied|no space left"
+                    + "|no such file|command not found|: not found|connection refused|traceback \\(most");
+
     private record Failure(String unit, long atMillis) {}
 
     private final LastLines lines = new LastLines();
+    private final LastLines errors = new LastLines(ERRORS_MAX);
+    private Set<String> jobs = Set.of();
+    private boolean jobActivity;
     private final Set<String> stopped = new LinkedHashSet<>();
     private final Set<String> cancelled = new LinkedHashSet<>();
     private final Map<String, Long> forcedMillis = new LinkedHashMap<>();
@@ -41,12 +55,16 @@ public final class UnitJournal {
                 continue;
             }
             if (Attributes.text(attributes, "process.pid").equals("1")) {
+                jobActivity |= jobs.contains(unit);
                 addEvent(
                         unit,
                         Attributes.text(attributes, "journal.message_id"),
                         entry.log().getTimeUnixNano() / 1_000_000);
             } else {
                 lines.add(unit, entry);
+                if (jobs.contains(unit) && isError(entry)) {
+                    errors.add(unit, entry);
+                }
                 if (unit.equals("docker.service")) {
                     addContainerStop(
                             entry.log().getBody().getStringValue() + " " + Attributes.text(attributes, "container"),
@@ -58,6 +76,30 @@ public final class UnitJournal {
 
     public void forget(LogSelection deleted) {
         lines.forget(deleted);
+        errors.forget(deleted);
+    }
+
+    private static boolean isError(LogEntry entry) {
+        return entry.log().getSeverityNumberValue() >= SeverityNumber.SEVERITY_NUMBER_ERROR_VALUE
+                || ERROR.matcher(Escape.truncate(entry.log().getBody().getStringValue(), 500))
+                        .find();
+    }
+
+    /** Keeps the errors of these services from now on. */
+    synchronized void watchJobs(Set<String> services) {
+        jobs = Set.copyOf(services);
+    }
+
+    /** Whether one of those services has started or ended since the last call. */
+    synchronized boolean takeJobActivity() {
+        boolean any = jobActivity;
+        jobActivity = false;
+        return any;
+    }
+
+    /** The last errors that such a service logged between two times. */
+    List<String> errors(String service, long fromMillis, long toMillis) {
+        return errors.between(service, fromMillis, toMillis);
     }
 
     /** Docker logs that it kills a container whose time to stop is up. */

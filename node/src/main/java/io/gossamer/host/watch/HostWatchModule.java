@@ -23,8 +23,10 @@ import io.gossamer.host.changes.HostChanges;
 import io.gossamer.host.programs.KnownPrograms;
 import io.gossamer.host.programs.ProgramWatcher;
 import io.gossamer.host.programs.SocketLimits;
+import io.gossamer.host.programs.TimerState;
 import io.gossamer.host.programs.UnitJournal;
 import io.gossamer.host.resources.BlindSources;
+import io.gossamer.host.resources.Forecasts;
 import io.gossamer.host.resources.ResourceWatcher;
 import io.gossamer.inventory.FailedUnit;
 import io.gossamer.inventory.HostRule;
@@ -35,6 +37,7 @@ import io.gossamer.inventory.Phrases;
 import io.gossamer.inventory.Pods;
 import io.gossamer.inventory.ProgramCopies;
 import io.gossamer.inventory.ProgramDirectory;
+import io.gossamer.inventory.RiskKind;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.mirror.MirrorModule;
 import io.gossamer.network.links.LinksModule;
@@ -44,12 +47,16 @@ import io.gossamer.proto.ChangeReply;
 import io.gossamer.proto.ForgetProgramRequest;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.HostPrograms;
+import io.gossamer.proto.HostRisksReply;
 import io.gossamer.proto.HostWatchGrpc;
 import io.gossamer.proto.NodeRef;
+import io.gossamer.proto.OverviewsGrpc;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.proto.ProgramsRequest;
 import io.gossamer.proto.SocketSample;
+import io.gossamer.proto.UpcomingRequest;
+import io.gossamer.storage.database.StorageException;
 import io.gossamer.text.Escape;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -96,6 +103,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     private final ChangeLog changes;
     private final boolean enabled;
     private final HostQuery<ProgramsRequest, HostPrograms> query;
+    private final HostQuery<UpcomingRequest, HostRisksReply> risks;
     private final ProgramDirectory directory;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(HostWatchModule::newThread);
@@ -109,6 +117,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     private final UnitJournal journal = new UnitJournal();
     private final SocketLimits socketLimits = new SocketLimits();
     private final Topic<SocketSample> sockets = new Topic<>("socket samples");
+    private final Topic<List<TimerState>> timers = new Topic<>("timers");
     // The rest is confined to the thread.
     private OptionalLong leaderKnownNanos = OptionalLong.empty();
     private boolean resumed;
@@ -138,6 +147,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
                 && context.config().section(HostsConfig.SECTION).enabled()
                 && System.getProperty("os.name", "").equals("Linux");
         query = new HostQuery<>(membership, HostWatchGrpc.getLocalProgramsMethod(), this::localPrograms);
+        risks = new HostQuery<>(membership, OverviewsGrpc.getHostRisksMethod(), request -> localRisks());
         directory = new ProgramDirectory(
                 context.clock(),
                 () -> programs(ProgramsRequest.newBuilder().setConnections(true).build()));
@@ -147,6 +157,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     public void register(Registry registry) {
         RpcRegistry rpcs = registry.rpcs();
         query.register(rpcs);
+        risks.register(rpcs);
         alerts.findClientsWith((node, condition) -> directory.map().thenApply(map -> map.clientsOf(node, condition)));
         rpcs.async(HostWatchGrpc.getProgramsMethod(), Permission.READ, (request, caller) -> programs(request));
         rpcs.async(HostWatchGrpc.getForgetProgramMethod(), Permission.OPERATE, (request, caller) -> forget(request));
@@ -166,6 +177,8 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
             registry.addProblems(() -> running().stream()
                     .flatMap(all ->
                             Stream.concat(all.programs().failure().stream(), all.resources().problems().stream()))
+                    .toList());
+            registry.addProblems(() -> running().flatMap(all -> all.programs().timerProblem()).stream()
                     .toList());
             registry.addProblems(() -> failing
                     ? List.of("Checks of this host fail, so its alerts are out of date. See the log.")
@@ -268,6 +281,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         GossamerConfig config = context.config();
         try {
             all.programs().scan(config.section(HostWatchConfig.SECTION));
+            hosts.addPrograms(all.programs().takeUse());
             List<HostCondition> conditions = Stream.concat(
                             all.resources().check(config).stream(), checkSources().stream())
                     .toList();
@@ -276,6 +290,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
             } else {
                 resumeAlerts(all);
             }
+            all.programs().readTimers().ifPresent(timers::publish);
             boolean urgent = urgentUntilNanos - context.clock().monotonicNanos() > 0;
             all.programs().sampleSockets(urgent).ifPresent(sockets::publish);
             if (config.section(HostsConfig.SECTION).cgroup().isEmpty()) {
@@ -381,6 +396,11 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         return sockets;
     }
 
+    /** All timers that an administrator has added, each time that they are read. Published on the host thread. */
+    public Topic<List<TimerState>> timers() {
+        return timers;
+    }
+
     /** Samples sockets and checks configuration files more often for a while. Any thread. */
     @Override
     public void watchClosely() {
@@ -417,6 +437,53 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         return onThread(programs -> annotator.apply(programs.list(request)).toBuilder()
                 .addAllAddresses(request.getConnections() ? ownAddresses() : List.of())
                 .build());
+    }
+
+    /** What will need attention on each host. */
+    public CompletableFuture<HostQuery.Replies<HostRisksReply>> risks() {
+        return risks.askAll(UpcomingRequest.getDefaultInstance());
+    }
+
+    private CompletableFuture<HostRisksReply> localRisks() {
+        GossamerConfig config = context.config();
+        String node = config.node().name();
+        HostWatchConfig watch = config.section(HostWatchConfig.SECTION);
+        HostRisksReply.Builder reply = HostRisksReply.newBuilder();
+        if (!enabled) {
+            return CompletableFuture.completedFuture(reply.addRisks(RiskKind.UNWATCHED
+                            .of(node, "host", "That needs Linux, host.enabled and host.watch.")
+                            .setSummary("The disks and programs of " + node + " are not watched"))
+                    .build());
+        }
+        return onThread(programs -> HostRisks.present(
+                        node,
+                        running().map(all -> all.resources().raised()).orElse(List.of()),
+                        programs.list(ProgramsRequest.getDefaultInstance()).getProgramsList(),
+                        watch))
+                .thenCompose(present -> context.scheduler().readers().submit(() -> {
+                    long now = context.clock().wallMillis();
+                    ProcFiles.numberAfter(
+                                    new ProcFiles(config.section(HostsConfig.SECTION)
+                                                    .procfs())
+                                            .text("stat"),
+                                    "btime")
+                            .ifPresent(boot -> HostRisks.reboot(node, root(), 1000 * boot, now)
+                                    .ifPresent(reply::addRisks));
+                    try {
+                        return reply.addAllRisks(present)
+                                .addAllRisks(new Forecasts(node, range -> hosts.readWithPrograms(range, 0), now)
+                                        .risks(
+                                                watch::watchesMount,
+                                                HostRule.HOST_DISK_FILLING.parameter(config, "used_ratio")))
+                                .build();
+                    } catch (StorageException e) {
+                        throw new CallFailure(
+                                CallFailure.Kind.UNAVAILABLE,
+                                "failed to read host history: " + e.getMessage(),
+                                "see the node's log",
+                                e);
+                    }
+                }));
     }
 
     private static List<String> ownAddresses() {
