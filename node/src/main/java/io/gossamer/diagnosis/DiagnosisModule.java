@@ -1,8 +1,5 @@
 package io.gossamer.diagnosis;
 
-import io.gossamer.diagnosis.opinion.Question;
-import io.gossamer.diagnosis.opinion.OpinionConfig;
-import io.gossamer.diagnosis.opinion.Opinions;
 import io.gossamer.alerting.AlertingModule;
 import io.gossamer.alerting.analysis.AnalysisModule;
 import io.gossamer.alerting.rule.CausePlan;
@@ -20,6 +17,9 @@ import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.diagnosis.incident.CauseDetector;
 import io.gossamer.diagnosis.incident.Incidents;
+import io.gossamer.diagnosis.opinion.OpinionConfig;
+import io.gossamer.diagnosis.opinion.Opinions;
+import io.gossamer.diagnosis.opinion.Question;
 import io.gossamer.diagnosis.sample.LocalSampler;
 import io.gossamer.history.HistoryModule;
 import io.gossamer.history.changes.ChangeLog;
@@ -136,7 +136,8 @@ public final class DiagnosisModule implements NodeModule {
     private Incident withOpinionRequest(Incident incident) {
         Question question = new Question(incident.getCause());
         return incident.toBuilder()
-                .setOpinionRequest(question.exists() ? question.request(opinionConfig().model()) : "")
+                .setOpinionRequest(
+                        question.exists() ? question.request(opinionConfig().model()) : "")
                 .build();
     }
 
@@ -154,7 +155,10 @@ public final class DiagnosisModule implements NodeModule {
                         .addAllIncidents(incidents(request.getIncludeResolved()))
                         .build());
         rpcs.async(
-                DiagnosisGrpc.getGetIncidentMethod(), Permission.READ, (request, caller) -> incident(request.getId()).thenApply(found -> request.getOpinionRequest() ? withOpinionRequest(found) : found));
+                DiagnosisGrpc.getGetIncidentMethod(),
+                Permission.READ,
+                (request, caller) -> incident(request.getId())
+                        .thenApply(found -> request.getOpinionRequest() ? withOpinionRequest(found) : found));
         rpcs.async(
                 CauseSampleGrpc.getReadCauseSampleMethod(),
                 Permission.PEER,

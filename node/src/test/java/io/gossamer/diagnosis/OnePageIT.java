@@ -3,12 +3,12 @@ package io.gossamer.diagnosis;
 import static io.gossamer.waiting.Eventually.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.notify.template.MessageTemplate;
-import io.gossamer.notify.template.MessageModel;
-import io.gossamer.notify.Message;
 import com.google.protobuf.util.JsonFormat;
 import com.sun.net.httpserver.HttpServer;
 import io.gossamer.daemon.EmbeddedNode;
+import io.gossamer.notify.Message;
+import io.gossamer.notify.template.MessageModel;
+import io.gossamer.notify.template.MessageTemplate;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.DiagnosisGrpc;
@@ -117,7 +117,8 @@ class OnePageIT {
         });
         model.start();
         Map<String, String> settings = new HashMap<>(settings(webhook));
-        settings.put("alerting.opinion.url", "http://127.0.0.1:" + model.getAddress().getPort() + "/v1");
+        settings.put(
+                "alerting.opinion.url", "http://127.0.0.1:" + model.getAddress().getPort() + "/v1");
         settings.put("alerting.opinion.model", "small");
         try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", settings)) {
             nodes = List.of(node, node);
@@ -126,13 +127,20 @@ class OnePageIT {
             shop.databaseError = "Lock wait timeout exceeded";
             sendUntil(() -> sent.size() > 1);
 
-            assertThat(sent).extracting(AlertNotification::getAlertId).containsOnly(sent.get(0).getAlertId());
-            assertThat(sent).extracting(page -> page.getCause().getPage().hasOpinion()).containsExactly(false, true);
+            assertThat(sent)
+                    .extracting(AlertNotification::getAlertId)
+                    .containsOnly(sent.get(0).getAlertId());
+            assertThat(sent)
+                    .extracting(page -> page.getCause().getPage().hasOpinion())
+                    .containsExactly(false, true);
             assertThat(new MessageTemplate(MessageTemplate.DEFAULT_MESSAGE, text -> text)
                             .render(new MessageModel(Message.of(sent.get(1)), ""), 4_000))
-                    .contains("Likely cause: mysql db1", "\nThe model small suspects checkout, and says: \"Its calls fail.\"\n");
+                    .contains(
+                            "Likely cause: mysql db1",
+                            "\nThe model small suspects checkout, and says: \"Its calls fail.\"\n");
             assertThat(asked).singleElement().asString().contains("1. In ");
-            assertThat(get("get-incident?opinion_request=true&id=" + sent.get(0).getAlertId()).body())
+            assertThat(get("get-incident?opinion_request=true&id=" + sent.get(0).getAlertId())
+                            .body())
                     .contains("You are given measurements", "small");
         } finally {
             model.stop(0);

@@ -246,6 +246,7 @@ class OnCallIT extends ClusterTest {
         assertThat(browser.text("#guilty-calls h2")).isEqualTo("Calls from shop to payments" + MARKUP);
         assertThat(browser.text("#impact")).contains("shop");
         browser.awaitText("#briefing", "requests failed");
+        browser.awaitText("#seen", "sampled traces");
         assertThat(browser.text("#commands")).startsWith("gossamer ");
         assertThat(browser.text("#chain .is-cause")).contains("payments" + MARKUP);
         assertThat(browser.text("#chain [data-place=shop]")).contains("fail");

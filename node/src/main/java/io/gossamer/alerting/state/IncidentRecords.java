@@ -142,7 +142,8 @@ record IncidentRecords(CausePlan plan, ControlView view, StateMoment now) {
 
     private void record(AlertRecord.Builder alert, CauseSuspect diagnosis, boolean changed) {
         // Only an incident's text gives the cause. The alert about a culprit has said it from the start.
-        boolean advised = diagnosis.getPage().hasOpinion() && !alert.getCause().getPage().hasOpinion();
+        boolean advised =
+                diagnosis.getPage().hasOpinion() && !alert.getCause().getPage().hasOpinion();
         boolean news = (changed && !diagnosis.getHeadline().isEmpty())
                 || (advised && diagnosis.getPage().getOpinion().getDisagrees());
         if (news && wasSent(alert)) {

@@ -62,13 +62,16 @@ final class IncidentPage {
         List<String> lines = Stream.concat(
                         suspect.getEvidenceList().stream()
                                 .limit(page.getLinesCount() == 0 ? Long.MAX_VALUE : SPAN_LINES_MAX)
-                                .map(each -> !each.getBrief().isEmpty() && cause(suspect).contains(each.getQuotation())
+                                .map(each -> !each.getBrief().isEmpty()
+                                                && cause(suspect).contains(each.getQuotation())
                                         ? each.getBrief()
                                         : each.getText()),
                         page.getLinesList().stream())
                 .toList();
         List<String> components = Stream.of(
-                        Stream.of(suspect.getSubject()), suspect.getAffectedServicesList().stream(), page.getComponentsList().stream())
+                        Stream.of(suspect.getSubject()),
+                        suspect.getAffectedServicesList().stream(),
+                        page.getComponentsList().stream())
                 .flatMap(names -> names)
                 .distinct()
                 .sorted()

@@ -84,7 +84,8 @@ public final class Opinions {
         Url url = HttpReceiver.endingIn(settings.url().orElseThrow(), "/chat/completions");
         Map<String, String> headers = new HashMap<>(Map.of("Content-Type", HttpReceiver.JSON));
         settings.token().ifPresent(token -> headers.put("Authorization", "Bearer " + token));
-        Request request = new Request("POST", url, headers, ByteString.copyFromUtf8(question.request(settings.model())));
+        Request request =
+                new Request("POST", url, headers, ByteString.copyFromUtf8(question.request(settings.model())));
         try (HttpSender sender = new HttpSender("opinion")) {
             Response response = sender.send(
                             request,

@@ -30,7 +30,8 @@ public final class Question {
             "one short sentence that says what happened, without advice, commands or links"}""";
 
     /** Anything else could be a link, an address, an option or markup. */
-    private static final Pattern PLAIN_WORD = Pattern.compile("\\(?(?:\\p{L}[\\p{L}\\d'-]*|\\d[\\d.]{0,5}%?)\\)?[,.;:]?");
+    private static final Pattern PLAIN_WORD =
+            Pattern.compile("\\(?(?:\\p{L}[\\p{L}\\d'-]*|\\d[\\d.]{0,5}%?)\\)?[,.;:]?");
 
     private static final Pattern ADVICE = Pattern.compile(
             "(?i)(?:^|[,.;:] |\\b(?:please|should|must|to|and|then) )(?:run|execute|type|delete|remove|drop|kill|restart|reboot|disable|install|visit|open|call|click)\\b"
@@ -86,8 +87,9 @@ public final class Question {
     }
 
     private JsonObject schema() {
-        List<Integer> numbers =
-                IntStream.rangeClosed(1, cause.getPage().getLinesCount()).boxed().toList();
+        List<Integer> numbers = IntStream.rangeClosed(1, cause.getPage().getLinesCount())
+                .boxed()
+                .toList();
         List<String> names =
                 Stream.concat(components.stream(), Stream.of(UNKNOWN)).toList();
         return object(
@@ -98,7 +100,15 @@ public final class Question {
                         "component",
                         object("type", "string", "enum", names),
                         "lines",
-                        object("type", "array", "items", object("type", "integer", "enum", numbers), "minItems", 1, "maxItems", CITED_MAX),
+                        object(
+                                "type",
+                                "array",
+                                "items",
+                                object("type", "integer", "enum", numbers),
+                                "minItems",
+                                1,
+                                "maxItems",
+                                CITED_MAX),
                         "sentence",
                         object("type", "string", "maxLength", SENTENCE_LENGTH_MAX)),
                 "required",
@@ -127,7 +137,10 @@ public final class Question {
                     .getAsJsonObject()
                     .getAsJsonObject("message")
                     .get("content");
-            return opinion(JsonParser.parseString(FENCE.matcher(content.getAsString()).replaceAll("")).getAsJsonObject(), model);
+            return opinion(
+                    JsonParser.parseString(FENCE.matcher(content.getAsString()).replaceAll(""))
+                            .getAsJsonObject(),
+                    model);
         } catch (JsonParseException
                 | IllegalStateException
                 | ClassCastException
@@ -153,9 +166,15 @@ public final class Question {
         boolean valid = components.contains(component)
                 && !lines.isEmpty()
                 && lines.stream()
-                        .allMatch(number -> number >= 1 && number <= cause.getPage().getLinesCount());
-        return !valid ? Optional.empty() : Optional.of(opinion.setComponent(component)
-                        .addAllLines(lines.stream().limit(CITED_MAX).map(number -> cause.getPage().getLines(number - 1)).toList())
+                        .allMatch(number ->
+                                number >= 1 && number <= cause.getPage().getLinesCount());
+        return !valid
+                ? Optional.empty()
+                : Optional.of(opinion.setComponent(component)
+                        .addAllLines(lines.stream()
+                                .limit(CITED_MAX)
+                                .map(number -> cause.getPage().getLines(number - 1))
+                                .toList())
                         .setSentence(isPlain(sentence) ? sentence : "")
                         .setDisagrees(!isBlamed(component))
                         .build());
@@ -176,6 +195,7 @@ public final class Question {
     private boolean isBlamed(String component) {
         String subject = masked(cause.getSubject());
         return !cause.getKind().equals(UNKNOWN)
-                && (subject.contains(component) || subject.split(" on ", 2)[0].equals(component.split(" on ", 2)[0]));
+                && (subject.contains(component)
+                        || subject.split(" on ", 2)[0].equals(component.split(" on ", 2)[0]));
     }
 }

@@ -74,10 +74,12 @@ public final class Page {
                 .setStart(Timestamps.fromMillis(page.situation.startMillis()))
                 .setEnd(Timestamps.fromMillis(page.situation.inquiry().nowMillis()))
                 .addAllLines(lines)
- .addAllComponents(page.taken.stream()
- .flatMap(finding -> Stream.concat(Stream.of(finding.subject()), finding.callee().stream()))
- .map(component -> Escape.line(Figures.name(component)))
- .distinct().limit(LINES_MAX).toList())
+                .addAllComponents(page.taken.stream()
+                        .flatMap(finding -> Stream.concat(Stream.of(finding.subject()), finding.callee().stream()))
+                        .map(component -> Escape.line(Figures.name(component)))
+                        .distinct()
+                        .limit(LINES_MAX)
+                        .toList())
                 .setAsUsual(Escape.line(page.asUsual()));
     }
 

@@ -20,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
 /** The variables of the default message: what is wrong, one line that infers, and at most five that were measured. Each fact stands once. */
 @NullMarked
 final class PageModel {
-    static final List<String> NAMES = List.of("statement", "likelyCause", "opinion", "seen", "lines", "also", "asUsual");
+    static final List<String> NAMES =
+            List.of("statement", "likelyCause", "opinion", "seen", "lines", "also", "asUsual");
 
     private static final int LINES_MAX = 5;
 
@@ -83,12 +84,20 @@ final class PageModel {
                 .limit(Math.min(evidenceMax, LINES_MAX + alert.getAnnotationsCount()))
                 .toList();
         return Map.of(
-                "statement", statement(),
-                "likelyCause", likelyCause(),
-                "opinion", opinion(), "seen", seen(),
-                "lines", lines,
-                "also", also(),
-                "asUsual", cause.getPage().getAsUsual());
+                "statement",
+                statement(),
+                "likelyCause",
+                likelyCause(),
+                "opinion",
+                opinion(),
+                "seen",
+                seen(),
+                "lines",
+                lines,
+                "also",
+                also(),
+                "asUsual",
+                cause.getPage().getAsUsual());
     }
 
     /** An alert about a host, a program or a link that leads an incident is itself the cause of what users lose. */
@@ -109,7 +118,8 @@ final class PageModel {
                     .filter(line -> rest.isEmpty() || !line.contains(rest))
                     .forEach(lines::add);
         } else if (measured.isEmpty()) {
-            cause.getEvidenceList().forEach(evidence -> lines.add(IncidentModel.withoutRepeatedError(evidence, likelyCause())));
+            cause.getEvidenceList()
+                    .forEach(evidence -> lines.add(IncidentModel.withoutRepeatedError(evidence, likelyCause())));
         }
         measured.stream().filter(line -> !line.startsWith(clause)).forEach(lines::add);
         return lines;

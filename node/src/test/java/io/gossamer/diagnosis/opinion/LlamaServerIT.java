@@ -3,6 +3,8 @@ package io.gossamer.diagnosis.opinion;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.proto.CauseSuspect;
+import io.gossamer.waiting.Eventually;
+import io.gossamer.waiting.FreePort;
 import io.gossamer.waiting.Needs;
 import java.io.File;
 import java.net.URI;
@@ -15,8 +17,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import io.gossamer.waiting.Eventually;
-import io.gossamer.waiting.FreePort;
 
 /** llama.cpp's own server accepts the request, and its schema makes even a model of noise reply in the form. This says nothing of accuracy. */
 @Tag("soak")
@@ -30,7 +30,19 @@ class LlamaServerIT {
         int port = FreePort.next();
         String model = NoiseModel.write(directory.resolve("noise.gguf")).toString();
         Process server = new ProcessBuilder(
-                        "llama-server", "-m", model, "--port", "" + port, "-t", "1", "-np", "1", "--seed", "1", "--chat-template", "chatml")
+                        "llama-server",
+                        "-m",
+                        model,
+                        "--port",
+                        "" + port,
+                        "-t",
+                        "1",
+                        "-np",
+                        "1",
+                        "--seed",
+                        "1",
+                        "--chat-template",
+                        "chatml")
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("log").toFile())
                 .start();

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.text.Url;
+import io.gossamer.time.ManualClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import io.gossamer.time.ManualClock;
 
 /** An endpoint that is slow, fails or lies costs only the opinion. */
 class OpinionsTest {
@@ -116,7 +116,8 @@ class OpinionsTest {
                         .build());
         assertThat(reply("shop on web1", "It fails.").orElseThrow().getDisagrees())
                 .isFalse();
-        assertThat(reply("```json\n{\"component\": \"shop on web1\", \"lines\": [1], \"sentence\": \"\"}\n```")).isPresent();
+        assertThat(reply("```json\n{\"component\": \"shop on web1\", \"lines\": [1], \"sentence\": \"\"}\n```"))
+                .isPresent();
         assertThat(reply("unknown", "Who knows.").orElseThrow().getDisagrees()).isFalse();
     }
 
