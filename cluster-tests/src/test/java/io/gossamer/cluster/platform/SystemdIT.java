@@ -126,8 +126,7 @@ class SystemdIT {
 
     private void checkTimersAreJobs() throws IOException {
         host.sh("echo 'timeout 6 sh -c \"while :; do :; done\"' >/run/tonight; systemctl start nightly");
-        host.awaitPages(
-                60, List.of("job_unusual: Job nightly.timer on db-1 .*; it usually takes less than a second"));
+        host.awaitPages(60, List.of("job_unusual: Job nightly.timer on db-1 .*; it usually takes less than a second"));
         host.await(60, api("jobs"), "seconds; it usually takes");
         host.sh("echo 'cp /etc/missing /tmp/password=hunter2secret' >/run/tonight; systemctl start nightly");
         host.await(60, api("jobs"), "logged a new error");

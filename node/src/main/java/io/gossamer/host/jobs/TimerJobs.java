@@ -55,7 +55,9 @@ final class TimerJobs {
             apply(waiting, waitingMillis);
             waiting = null;
         }
-        if (busy || (loaded && unsent.isEmpty()) || (failures >= FAILURES_REPORTED && ++skipped % FAILURES_REPORTED != 0)) {
+        if (busy
+                || (loaded && unsent.isEmpty())
+                || (failures >= FAILURES_REPORTED && ++skipped % FAILURES_REPORTED != 0)) {
             return;
         }
         busy = true;

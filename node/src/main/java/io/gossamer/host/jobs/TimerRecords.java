@@ -79,10 +79,7 @@ final class TimerRecords {
         boolean owed = plan.hasDueMillis()
                 && !attempted
                 && plan.getSchedule().equals(schedule)
-                && (stopped
-                        || (plan.getDueMillis() <= nowMillis
-                                && (timer.followsCalendar()
-                                        || elapsed)));
+                && (stopped || (plan.getDueMillis() <= nowMillis && (timer.followsCalendar() || elapsed)));
         boolean running = timer.run().filter(run -> run.millis().isEmpty()).isPresent();
         if (running || (!owed && timer.nextMillis().isEmpty())) {
             plan.clearDueMillis();
