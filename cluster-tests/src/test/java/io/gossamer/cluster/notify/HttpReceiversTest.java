@@ -169,7 +169,10 @@ class HttpReceiversTest {
     void alertTextNeverBecomesMarkup() throws Exception {
         for (HostedService service : List.of(HostedService.SLACK, HostedService.DISCORD)) {
             try (Notifier notifier = service.at(sink)) {
-                notifier.send(alert("firing", MARKUP)).join();
+                notifier.send(alert("firing", MARKUP).toBuilder()
+                                .addEvidence("n2 says " + MARKUP)
+                                .build())
+                        .join();
             }
         }
         assertThat(sink.accepted("/")

@@ -53,11 +53,13 @@ final class FindingText {
             case Finding.BadLink bad
             when !bad.link().getStatement().isEmpty() -> withoutStop(bad.link().getStatement());
             case Finding.BadLink bad ->
-                "The link %s → %s: %s"
+                "The link %s ⇄ %s: %s"
                         .formatted(
                                 name(bad.link().getFrom()),
                                 name(bad.link().getTo()),
-                                bad.link().getReason());
+                                bad.link().getReason().isEmpty()
+                                        ? "it is degraded or down"
+                                        : bad.link().getReason());
             case Finding.Backlog queue ->
                 "%s took in %s and gave out %s"
                         .formatted(name(queue.broker()), count(queue.in(), "message"), queue.out());
