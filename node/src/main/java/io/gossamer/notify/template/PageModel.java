@@ -77,7 +77,6 @@ final class PageModel {
         List<String> lines = lines().stream()
                 .map(PageModel::withoutStop)
                 .filter(line -> !line.isBlank()
-                        && !line.equals(clause)
                         && !line.equals(statement())
                         && !likelyCause().endsWith(line))
                 .distinct()
@@ -121,7 +120,10 @@ final class PageModel {
             cause.getEvidenceList()
                     .forEach(evidence -> lines.add(IncidentModel.withoutRepeatedError(evidence, likelyCause())));
         }
-        measured.stream().filter(line -> !line.startsWith(clause)).forEach(lines::add);
+        // Only the message of another alert has that alert's own text.
+        measured.stream()
+                .filter(line -> IncidentModel.isIncident(alert) || !line.startsWith(clause))
+                .forEach(lines::add);
         return lines;
     }
 

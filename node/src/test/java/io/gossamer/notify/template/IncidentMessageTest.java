@@ -75,6 +75,14 @@ class IncidentMessageTest {
     }
 
     @Test
+    void aLineThatReadsLikeTheSummaryStillGivesItsReason() throws Exception {
+        String statement = "shop/cart keeps crashing: exit code 1; last line: \"no such table\"";
+        AlertNotification.Builder alert = measured().setCondition(statement);
+        alert.getCauseBuilder().getPageBuilder().setLines(0, statement);
+        assertThat(text(alert)).contains("• " + statement + "\n");
+    }
+
+    @Test
     void theReleasedVariablesKeepTheirValues() throws Exception {
         assertThat(render(
                                 "{{title}}|{{description}}|{{firstStep}}|{{affected}}|{{#changes}}{{.}}{{/changes}}|"
