@@ -2,6 +2,7 @@
 // The Targets view: every probed service, and one target with its results per node and its history.
 import { html } from "./ui.js";
 import { useGet } from "./api.js";
+import { alerts } from "./live.js";
 import { nowMillis } from "./node-clock.js";
 import { href, nodeTo } from "./route.js";
 import { Card, Empty, Facts, Filter, Heading, Refusal, Table, Tag, Unreached, number, optional, wrapping } from "./parts.js";
@@ -58,10 +59,15 @@ const timeText = (seconds) => (seconds === undefined ? "–" : duration(seconds)
 const labelsOf = (target) => Object.entries(target.labels).map((pair) => pair.join("=")).sort().join(", ");
 
 /** When the failing hosts became a majority; for a target that is partly down, the first failure. @param {Target} target */
-function downSince({ verdict, vantages }) {
+function downSince({ name, verdict, vantages }) {
   const failing = vantages.filter((one) => one.reach === "fails" && one.since).map((one) => Date.parse(one.since)).sort((a, b) => a - b);
   if (stateOf(verdict).rank >= UNKNOWN.rank || !failing.length) return undefined;
-  return failing[verdict === "TARGET_DOWN" ? Math.min(failing.length - 1, vantages.length >> 1) : 0];
+  const down = verdict === "TARGET_DOWN";
+  // A host that restarts forgets when its probes began to fail. The open alert does not.
+  /** @type {{rule: string, labels: Record<string, string>, pendingAt: string, resolvedAt?: string}[]} */
+  const known = alerts.value;
+  const open = known.filter((alert) => alert.rule === (down ? "target_down" : "target_unreachable_from") && alert.labels.target === name && !alert.resolvedAt);
+  return Math.min(failing[down ? Math.min(failing.length - 1, vantages.length >> 1) : 0], ...open.map((alert) => Date.parse(alert.pendingAt)));
 }
 
 /** @param {import("./views.js").ViewProps} props */

@@ -46,7 +46,7 @@ export const VIEWS = [
   { name: "coverage", section: "services", tab: "Coverage", timeless: true, load: () => import("./coverage.js") },
   { name: "workloads", section: "services", tab: "Workloads", timeless: true, load: () => import("./workloads.js"), component: "Workloads" },
   { name: "workload", section: "services", timeless: true, load: () => import("./workloads.js"), component: "Workload" },
-  { name: "targets", section: "services", tab: "Targets", load: () => import("./targets.js") },
+  { name: "targets", section: "services", tab: "Targets", needs: ["alerts"], load: () => import("./targets.js") },
 
   { name: "nodes", section: "nodes", tab: "Hosts", key: "n", needs: ["hosts"], timeless: true, load: () => import("./node.js"), component: "NodesView" },
   { name: "node", section: "nodes", needs: ["hosts", "alerts", "silences"], load: () => import("./node.js"), component: "NodeView" },

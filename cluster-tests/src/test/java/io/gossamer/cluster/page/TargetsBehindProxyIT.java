@@ -8,11 +8,16 @@ import io.gossamer.cluster.Command;
 import io.gossamer.cluster.DaemonProcess;
 import io.gossamer.cluster.FreePorts;
 import io.gossamer.cluster.targets.LocalServers;
+import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertsRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -69,6 +74,7 @@ class TargetsBehindProxyIT extends ClusterTest {
             assertThat(List.of(daemon.logText(), cli("status")))
                     .allSatisfy(output -> assertThat(output).contains("unexpanded placeholder"));
             browse(port);
+            aRestartKeepsTheStartOfAnOutage(port);
         }
     }
 
@@ -99,6 +105,26 @@ class TargetsBehindProxyIT extends ClusterTest {
                     .as("a proxied client does not count as local")
                     .isEqualTo(403L);
         }
+    }
+
+    private void aRestartKeepsTheStartOfAnOutage(int port) throws IOException {
+        Await.until("the closed port has an alert", 60, () -> targetDown().isPresent());
+        Alert alert = targetDown().orElseThrow();
+        String start = DateTimeFormatter.ofPattern("HH:mm:ss")
+                .format(Instant.ofEpochSecond(alert.getPendingAt().getSeconds()).atZone(ZoneId.systemDefault()));
+        daemon.terminate();
+        daemon.start();
+        mesh.awaitVoters(1, 120);
+        try (Browser browser = new Browser(port)) {
+            browser.open("gossamer/#/targets?q=tcp");
+            browser.awaitText(".targets tbody", start);
+        }
+    }
+
+    private Optional<Alert> targetDown() {
+        return daemon.api().alerts(AlertsRequest.getDefaultInstance()).getAlertsList().stream()
+                .filter(alert -> alert.getRule().equals("target_down") && alert.hasFiringAt())
+                .findFirst();
     }
 
     private String cli(String... arguments) throws IOException {
