@@ -252,14 +252,14 @@ class ConfigLoaderTest {
     @Test
     void secretsAreNeverShown() throws Exception {
         Path file = write("network:\n  secret: correct-horse-battery\nalerting:\n  webhooks:\n"
-                + "    - {url: 'https://u:pw@hooks.example/T0/token', headers: {Authorization: Bearer-xyz}}\n");
+                + "    - {url: 'https://u:pw@hooks.example/T0/XyZ123', headers: {Authorization: Bearer-xyz}}\n");
         LoadedConfig loaded = ConfigLoader.loadAll(Optional.of(file), Map.of(), Map.of());
 
         assertThat(loaded.config().network().secret()).isEqualTo("correct-horse-battery");
         String everything = loaded.dump() + loaded.config();
         assertThat(everything)
                 .doesNotContain("correct-horse")
-                .doesNotContain("token")
+                .doesNotContain("XyZ123")
                 .doesNotContain("Bearer-xyz");
         assertThat(everything).doesNotContain("pw@");
 

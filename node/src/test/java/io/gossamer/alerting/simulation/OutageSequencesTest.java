@@ -163,6 +163,19 @@ class OutageSequencesTest {
                 .containsExactly("db-x on host-x", "db-x on host-x", "db-x on host-x", "shop-x");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {100, 220})
+    void anotherFaultUnderASilencePagesWithItsOwnCauseWhenTheSilenceEnds(int start) {
+        scenario.silences.add(new Scenario.Silence("service", "shop-x", new Period(75, 500)));
+        fault(Kind.DATABASE_FULL, X, 20, 60);
+        fault(Kind.SITE_BUG, X, start, 600);
+
+        List<Entry> pages = pages("pager");
+
+        assertThat(pages).map(page -> page.alert().getSubject()).containsExactly("db-x on host-x", "shop-x");
+        assertThat(pages.getLast().second()).isBetween(500, 520);
+    }
+
     @Test
     void aMutedHostThatTakesItsSiteDownIsOnePageThatNamesIt() {
         scenario.silences.add(new Scenario.Silence("rule", "node_unreachable", new Period(0, Fault.NEVER)));
