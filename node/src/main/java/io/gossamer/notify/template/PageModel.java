@@ -104,7 +104,8 @@ final class PageModel {
         if (IncidentModel.isIncident(alert)) {
             return cause.hasPage() ? cause.getPage().getCause() : cause.getDescription();
         }
-        return impact().isPresent() ? "Likely cause: " + clause : statement().startsWith(clause) ? "" : clause;
+        boolean explains = impact().isPresent() || (alert.hasCause() && IncidentModel.announcesFailures(alert));
+        return explains ? "Likely cause: " + clause : statement().startsWith(clause) ? "" : clause;
     }
 
     private List<String> lines() {

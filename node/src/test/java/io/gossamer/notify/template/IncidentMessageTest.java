@@ -83,6 +83,18 @@ class IncidentMessageTest {
     }
 
     @Test
+    void anUpdateAboutVictimsCallsTheLeadingAlertTheirLikelyCause() throws Exception {
+        AlertNotification.Builder alert = measured()
+                .setRule("program_stuck")
+                .setCondition("puma on web-2 is frozen: its process is suspended")
+                .setSequence(2)
+                .addLateFailures("57% of requests to shop fail");
+        alert.getCauseBuilder().clearLoss().clearHeadline().getPageBuilder().clearTitle();
+        assertThat(text(alert))
+                .startsWith("[FIRING] Also: 57% of requests to shop fail\nLikely cause: puma on web-2 is frozen\n");
+    }
+
+    @Test
     void theReleasedVariablesKeepTheirValues() throws Exception {
         assertThat(render(
                                 "{{title}}|{{description}}|{{firstStep}}|{{affected}}|{{#changes}}{{.}}{{/changes}}|"
