@@ -2,12 +2,12 @@
 # shellcheck disable=SC2154 # the settings come from ../lab, and the tables from an application's app.sh
 # The verbs of scenarios. README.md describes them.
 
-# The runner may read the mark while a background step writes it.
+# The runner may read the mark while a background step writes it. Scenarios that run at once each have their own, by $played_on.
 mark() {
     local new=$state/mark.$BASHPID
-    date +%s%3N >"$new" && mv "$new" "$state/mark"
+    date +%s%3N >"$new" && mv "$new" "$state/mark${played_on-}"
 }
-took_effect() { [ -e "$state/mark" ] || mark; }
+took_effect() { [ -e "$state/mark${played_on-}" ] || mark; }
 
 start() { each start_instance "$@"; }
 stop() { took_effect && each stop_instance "$@"; }
@@ -162,15 +162,15 @@ power_on() {
 
 background() {
     "$@" </dev/null >>"$logs/background.log" 2>&1 &
-    touch "$state/background/$!"
+    touch "$state/background/${played_on-}-$!"
 }
 
 # The runner calls this before a scenario's heal step.
 end_background() {
     local file
-    for file in "$state"/background/*; do
+    for file in "$state/background/${played_on-}"-*; do
         [ -e "$file" ] || continue
-        signal_tree KILL "${file##*/}"
+        signal_tree KILL "${file##*-}"
         rm "$file"
     done
 }

@@ -111,7 +111,7 @@ final class ApplicationRun {
     private void play(OutageScenario scenario, Site site, Recorder recorder)
             throws IOException, InterruptedException, StepFailure {
         progress.say(scenario.name() + ": " + scenario.title());
-        Path mark = state.resolve("mark");
+        Path mark = state.resolve("mark" + site.name());
         Files.deleteIfExists(mark);
         long onMs = System.currentTimeMillis();
         boolean valid = true;
@@ -132,7 +132,7 @@ final class ApplicationRun {
             problem(scenario.name() + " is not scored: " + failure.getMessage());
             valid = false;
         }
-        step("end_background");
+        step(site.script("end_background"));
         step(site.script(scenario.heal()));
         long offMs = System.currentTimeMillis();
         writeTruth(site.place(scenario.truth(onMs, offMs, 0)));

@@ -84,7 +84,7 @@ public record Site(String name, boolean alone) {
     }
 
     String script(String steps) {
-        return name.isEmpty() || steps.isEmpty() ? steps : "site=" + name + "; " + steps;
+        return name.isEmpty() || steps.isEmpty() ? steps : "site=" + name + "; played_on=$site; " + steps;
     }
 
     /** A right page names the workload with its site. */
