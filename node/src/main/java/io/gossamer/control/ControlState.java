@@ -285,6 +285,8 @@ public final class ControlState implements CommandLog.ReplicatedState {
         wallUnixMillis = snapshot.getWallUnixMillis();
         counts.restore(new TreeMap<>(snapshot.getCountsMap()));
         alerts.restore(snapshot.getOpenList(), snapshot.getResolvedList());
+        // The release that wrote it could not erase fields that it did not know.
+        alerts.censorAll();
         operators.clear();
         snapshot.getSilencesList().forEach(silence -> operators.silences().put(silence.getId(), silence));
         snapshot.getDrainsList()

@@ -9,6 +9,8 @@ import io.gossamer.proto.AlertChange;
 import io.gossamer.proto.AlertPhase;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.Command;
+import io.gossamer.proto.ControlSnapshot;
+import io.gossamer.proto.LogDeletionRecord;
 import io.gossamer.proto.NotificationOutcome;
 import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
@@ -71,6 +73,24 @@ final class ControlStateTest {
                         .setState(NotificationState.NOTIFICATION_QUEUED)
                         .setQueuedAt(StateMoment.newBuilder().setStateNanos(queuedNanos)))
                 .build();
+    }
+
+    @Test
+    void aSnapshotOfAnOlderVoterLosesTheQuotationsOfDeletedLines() {
+        String line = "declined card 4111-1111";
+        AlertRecord.Builder alert = alert("a", AlertPhase.PHASE_FIRING, "k").toBuilder();
+        alert.getCauseBuilder().getPageBuilder().addLines("shop logged once: \"" + line + "\"");
+
+        state.restore(
+                7,
+                ControlSnapshot.newBuilder()
+                        .addOpen(alert)
+                        .addLogDeletions(LogDeletionRecord.newBuilder().addQuotations(Quotations.hash(line)))
+                        .build()
+                        .toByteArray());
+
+        assertThat(state.view().alert("a").orElseThrow().getCause().getPage().getLinesList())
+                .containsExactly("shop logged once: \"[deleted]\"");
     }
 
     @Test
