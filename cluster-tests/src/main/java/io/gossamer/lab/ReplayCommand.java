@@ -1,10 +1,10 @@
 package io.gossamer.lab;
 
+import io.gossamer.diagnosis.LocatedCauses;
 import io.gossamer.diagnosis.TopologyAnalysis;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.diagnosis.explain.rules.Rule;
-import io.gossamer.lab.replay.LocatedCauses;
 import io.gossamer.lab.replay.OutageReplay;
 import io.gossamer.lab.replay.RecordedRun;
 import io.gossamer.lab.replay.variation.Trial;
@@ -149,7 +149,7 @@ final class ReplayCommand implements Callable<Integer> {
         try {
             List<Notification> sent = OutageReplay.run(
                     run,
-                    locate ? new LocatedCauses() : TopologyAnalysis.Engine.of(rules()),
+                    locate ? LocatedCauses::explain : TopologyAnalysis.Engine.of(rules()),
                     stores,
                     (atMs, found) -> found.causes().stream()
                             .filter(cause -> verbose)

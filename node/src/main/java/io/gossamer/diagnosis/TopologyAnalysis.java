@@ -197,7 +197,9 @@ public final class TopologyAnalysis {
                 .limit(LOCATED_MAX)
                 .forEach(complaint -> located.put(
                         complaint.id(),
-                        Locate.in(Situation.of(new Neighbours(topology, complaint.entity()), facts.calls(), inquiry))));
+                        Locate.in(
+                                Situation.of(new Neighbours(topology, complaint.entity()), facts.calls(), inquiry),
+                                complaint.trouble())));
     }
 
     /** A program that fails after a server which it calls has gone is explained by that, even if no request shows the loss. */

@@ -9,6 +9,22 @@ import java.util.stream.Collectors;
 public final class ClientNames {
     private ClientNames() {}
 
+    /** The sockets of programs with one user may count for each of them. Empty if only one program may hold these. */
+    public static String holders(Observation holds, Topology topology) {
+        List<String> alike = topology.observations()
+                .filter(other -> other.is(Kind.HOLDS)
+                        && other.pointsAt().equals(holds.pointsAt())
+                        && Math.round(other.value()) == Math.round(holds.value())
+                        && other.entity().node().equals(holds.entity().node()))
+                .map(other -> other.entity().name())
+                .distinct()
+                .sorted()
+                .toList();
+        return alike.size() <= 1
+                ? ""
+                : String.join(" or ", alike) + " on " + holds.entity().node();
+    }
+
     /** The programs that may own the port, or the container that has the address. */
     public static String of(Entity server, Entity end, Topology topology) {
         Optional<Entity> container = topology.containerAt(end.name());

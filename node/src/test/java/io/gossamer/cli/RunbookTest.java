@@ -3,7 +3,7 @@ package io.gossamer.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.detect.Runbook;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.proto.CauseSuspect;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -92,7 +92,7 @@ final class CallChecks {
         return Optional.of(new Finding.Slow(call, measure, figure, usualFigure, weight));
     }
 
-    private static boolean hasRisen(double figure, double usualFigure, double riseMin) {
+    static boolean hasRisen(double figure, double usualFigure, double riseMin) {
         return figure >= CheckLimits.FACTOR * usualFigure && figure - usualFigure >= riseMin;
     }
 

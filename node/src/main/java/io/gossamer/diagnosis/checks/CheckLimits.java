@@ -20,6 +20,9 @@ final class CheckLimits {
     static final double P95_RISE_SECONDS = 0.1;
     static final double WAITED_RISE_SECONDS = 0.05;
 
+    /** A program's housekeeping takes fewer further cores. */
+    static final double CORES_RISE = 0.15;
+
     /** A smaller rise seldom explains an outage. */
     static final double HOLD_UP_SECONDS = 0.25;
 
@@ -48,6 +51,9 @@ final class CheckLimits {
 
     /** A frequent message has ended after this time. */
     static final long QUIET_MILLIS = 12_000;
+
+    /** A pool that merely grows stays below this many further connections. */
+    static final int CROWD_CONNECTIONS = 20;
 
     /** An older change is no finding. */
     static final long CHANGE_MILLIS = 300_000;

@@ -56,11 +56,27 @@ public record Checks(List<Finding> findings, List<Call> healthy) {
         snapshot.getDisksList().stream()
                 .filter(disk -> disk.getUsed() >= CheckLimits.DISK_SHARE)
                 .forEach(disk -> findings.add(new Finding.FullDisk(disk, disk.getUsed())));
+        snapshot.getCpuList().stream()
+                .filter(cpu -> CallChecks.hasRisen(cpu.getCores(), cpu.getUsualCores(), CheckLimits.CORES_RISE))
+                .forEach(cpu -> findings.add(new Finding.Risen(
+                        cpu.getProgram(),
+                        Optional.empty(),
+                        Finding.Gauge.CORES,
+                        cpu.getCores(),
+                        cpu.getUsualCores(),
+                        "",
+                        0)));
         snapshot.getChangesList()
                 .forEach(change -> findings.add(new Finding.Changed(
                         Finding.host(change.getHost()), change, (double) Timestamps.toMillis(change.getAt()))));
         snapshot.getLinksList().forEach(link -> findings.add(new Finding.BadLink(link, 0)));
         return new Checks(findings, healthy);
+    }
+
+    /** Packets show no error inside TLS, or in a protocol that is not recognised. */
+    public static boolean showsErrors(Call call) {
+        return call.getNow().getAccuracy().isEmpty()
+                || call.getNow().getProtocolsList().stream().anyMatch(protocol -> !protocol.equals("tls"));
     }
 
     private static Optional<Finding> backlog(Component broker, List<Call> calls) {

@@ -1,6 +1,8 @@
 package io.gossamer.diagnosis.checks;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.diagnosis.explain.ErrorMeaning;
+import io.gossamer.proto.CallPairStats;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.LogPattern;
 import io.gossamer.proto.MeshSnapshot.Call;
@@ -60,6 +62,11 @@ public sealed interface Finding {
         public long sinceMillis() {
             return state.getSinceMillis();
         }
+
+        /** Whether it runs, and has only left a port, an address or a node. */
+        public boolean isOfAddress() {
+            return state.getState().matches("closed|moved|left");
+        }
     }
 
     /** @param statement what a platform, an alert or a host's samples say of it */
@@ -92,8 +99,32 @@ public sealed interface Finding {
     }
 
     /** @param usualShare empty if it is unknown */
-    record Failing(Call call, Outcome outcome, long count, OptionalDouble usualShare, double weight)
-            implements OfCall {}
+    record Failing(Call call, Outcome outcome, long count, OptionalDouble usualShare, double weight) implements OfCall {
+        public Topic topic() {
+            CallPairStats.Error error = call.getNow().getCommonestError();
+            return outcome == Outcome.ABANDONED
+                    ? Topic.TIMEOUT
+                    : switch (error.getOutcome()) {
+                        case "refused", "unreachable" -> Topic.REFUSED;
+                        case "handshake" -> Topic.CERTIFICATE;
+                        case "dropped" -> Topic.ERROR;
+                        default -> error.getText().isEmpty() ? Topic.STATUS : Topic.ofReply(error.getText());
+                    };
+        }
+    }
+
+    /**
+     * What the alerts about calls have seen of a pair. Their baselines outlive a restart, and they know when its trouble began.
+     *
+     * @param statement completes "SERVER …"
+     */
+    record Judged(Component subject, Component server, Topic topic, String statement, long sinceMillis, double weight)
+            implements Finding {
+        @Override
+        public Optional<Component> callee() {
+            return Optional.of(server);
+        }
+    }
 
     /** Which figure shows that calls are slow. */
     enum Measure {
@@ -114,7 +145,7 @@ public sealed interface Finding {
 
     record Busier(Call call, double weight) implements OfCall {}
 
-    /** What a message says. */
+    /** What a message or a reply says. */
     enum Topic {
         UNKNOWN,
         /** It is harmless, or matters only if it comes with the failures. */
@@ -128,7 +159,15 @@ public sealed interface Finding {
         TIMEOUT,
         LIMIT,
         /** All workers or pooled connections are in use. */
-        SATURATED
+        SATURATED,
+        /** A status that gives no reason. */
+        STATUS,
+        /** Steady calls have stopped. */
+        SILENT;
+
+        static Topic ofReply(String text) {
+            return ErrorMeaning.isAny(text, ErrorMeaning.MEMORY, ErrorMeaning.LIMIT) ? LIMIT : ERROR;
+        }
     }
 
     /**
@@ -162,10 +201,14 @@ public sealed interface Finding {
         LINGERING,
         /** Connections whose packets are not acknowledged. */
         UNANSWERED,
+        /** Samples in which open connections had to send packets again. */
+        RESENT,
         LOOKUPS,
         HELD,
         /** Connections that wait to be accepted. */
         QUEUED,
+        /** Its queue of connections has been full, so that the kernel dropped new ones. */
+        OVERFLOWED,
         /** Requests that the subject has not answered. */
         OWED,
         UNSENT_BYTES,
@@ -178,7 +221,7 @@ public sealed interface Finding {
         SERIES
     }
 
-    /** @param detail which requests or which series; empty for the other gauges */
+    /** @param detail which requests, which series, or which programs may hold the connections; empty for the other gauges */
     record Risen(
             Component subject,
             Optional<Component> callee,

@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.checks;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.checks.Finding.Gauge;
 import io.gossamer.diagnosis.checks.Finding.Topic;
+import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.diagnosis.snapshot.Neighbours;
 import io.gossamer.diagnosis.snapshot.Neighbours.Sighting;
 import io.gossamer.proto.Change;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Stream;
 
-/** Makes findings of what the sources have observed. Measured calls are left to {@link CallChecks}, which has their figures. */
+/** Makes findings of what the sources have observed. */
 final class SightingChecks {
     private final Sighting sighting;
     private final Observation seen;
@@ -54,18 +55,9 @@ final class SightingChecks {
         }
         return switch (seen.kind()) {
             case LOST -> down("unreachable", seen.value() == Observation.ANNOUNCED ? seen.quotation() : "");
-            case STOPPED ->
-                down(
-                        seen.value() > CheckLimits.RESTARTS_MIN
-                                ? "restarting"
-                                : neighbours
-                                                .topology()
-                                                .listenedOn(seen.entity())
-                                                .isEmpty()
-                                        ? "ended"
-                                        : "not_listening",
-                        "");
-            case FROZEN -> down("frozen", "");
+            case STOPPED -> down(stop(), "");
+            case FROZEN -> down("suspended", "");
+            case MOVED -> moved();
             case CLOSED -> down("closed", "");
             case LOOPBACK -> down("loopback", "");
             case CRASHED -> down("crashed", seen.quotation());
@@ -78,11 +70,27 @@ final class SightingChecks {
             case LOCKED -> locked();
             case IN_TRANSACTION -> transaction();
             case DEGRADED -> badLink();
-            case WAITS -> seen.describesCallee() ? Optional.empty() : risen(Gauge.WAITING);
+            case WAITS -> seen.describesCallee() ? judged(Topic.TIMEOUT, seen.quotation()) : risen(Gauge.WAITING);
+            case TURNED_AWAY, REJECTED ->
+                judged(
+                        ErrorMeaning.isAny(seen.quotation(), ErrorMeaning.CERTIFICATE)
+                                        && !seen.quotation().endsWith("\"")
+                                ? Topic.CERTIFICATE
+                                : Topic.ofReply(seen.quotation()),
+                        seen.quotation());
+            case BAD_STATUS -> judged(Topic.STATUS, seen.quotation());
+            case REFUSED ->
+                judged(
+                        Topic.REFUSED,
+                        "refuses connections" + (subject.getNode().isEmpty() ? "" : " from " + subject.getNode()));
+            case UNRESOLVED -> judged(Topic.UNRESOLVED, "does not resolve on " + subject.getNode());
+            case CALLS_STOPPED -> judged(Topic.SILENT, "gets few or none of the usual calls of " + subject.getName());
+            case RESENDS -> risen(Gauge.RESENT);
             case KEEPS_OPEN -> risen(Gauge.LINGERING);
             case UNANSWERED -> risen(Gauge.UNANSWERED);
             case LOOKS_UP -> risen(Gauge.LOOKUPS);
-            case HOLDS -> risen(Gauge.HELD);
+            case HOLDS -> risen(Gauge.HELD, ClientNames.holders(seen, neighbours.topology()));
+            case QUEUE_FULL -> risen(Gauge.OVERFLOWED);
             case QUEUED -> risen(Gauge.QUEUED);
             case OWES -> risen(Gauge.OWED);
             case BACKED_UP -> risen(Gauge.UNSENT_BYTES);
@@ -93,6 +101,26 @@ final class SightingChecks {
             case STEP -> risen(Gauge.SERIES);
             default -> Optional.empty();
         };
+    }
+
+    /** A new address matters only while the old one is still called. */
+    private Optional<Finding> moved() {
+        return seen.pointsAt()
+                .map(Entity::label)
+                .filter(old -> neighbours.sightings.stream()
+                        .filter(each -> each.seen().is(Kind.REFUSED, Kind.UNANSWERED))
+                        .anyMatch(each ->
+                                each.seen().pointsAt().map(Entity::label).equals(Optional.of(old))))
+                .flatMap(old -> down("moved", subject.getName() + " has left " + old + " for " + seen.quotation()));
+    }
+
+    private String stop() {
+        if (neighbours.runsElsewhere(subject)) {
+            return "left";
+        }
+        return seen.value() > CheckLimits.RESTARTS_MIN
+                ? "restarting"
+                : neighbours.topology().listenedOn(seen.entity()).isEmpty() ? "ended" : "not_listening";
     }
 
     private Topic topic() {
@@ -137,7 +165,7 @@ final class SightingChecks {
 
     /** The time of a state that a source only finds to hold is not its own. */
     private Optional<Finding> down(String state, String statement) {
-        boolean dated = seen.onsetMillis() != inquiry.onsetMillis() && !seen.is(Kind.FROZEN, Kind.LOOPBACK);
+        boolean dated = seen.onsetMillis() != inquiry.onsetMillis() && !seen.is(Kind.LOOPBACK);
         State.Builder down = State.newBuilder()
                 .setKind(seen.is(Kind.LOST) ? State.Kind.HOST : State.Kind.PROGRAM)
                 .setComponent(subject)
@@ -147,6 +175,11 @@ final class SightingChecks {
             seen.pointsAt().ifPresent(endpoint -> down.setEndpoint(endpoint.label()));
         }
         return Optional.of(new Finding.Down(down.build(), statement, seen.is(Kind.LOST) ? 1 : 0));
+    }
+
+    private Optional<Finding> judged(Topic topic, String statement) {
+        return sighting.callee()
+                .map(server -> new Finding.Judged(subject, server, topic, statement, seen.onsetMillis(), seen.value()));
     }
 
     private Optional<Finding> shortage(String statement) {
@@ -200,7 +233,11 @@ final class SightingChecks {
     }
 
     private Optional<Finding> risen(Gauge gauge) {
+        return risen(gauge, seen.quotation());
+    }
+
+    private Optional<Finding> risen(Gauge gauge, String detail) {
         return Optional.of(new Finding.Risen(
-                subject, sighting.callee(), gauge, seen.value(), seen.usual(), seen.quotation(), seen.onsetMillis()));
+                subject, sighting.callee(), gauge, seen.value(), seen.usual(), detail, seen.onsetMillis()));
     }
 }

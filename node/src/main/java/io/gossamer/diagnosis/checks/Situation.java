@@ -4,9 +4,12 @@ import io.gossamer.diagnosis.snapshot.LiveCalls;
 import io.gossamer.diagnosis.snapshot.Neighbours;
 import io.gossamer.proto.MeshSnapshot;
 import io.gossamer.proto.MeshSnapshot.Call;
+import io.gossamer.proto.MeshSnapshot.Component;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.PairCalls;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -36,5 +39,24 @@ public record Situation(
                         .distinct()
                         .toList(),
                 calls.healthy());
+    }
+
+    /** Whether the calls between the two are measured to be as usual, errors included. */
+    public boolean clears(Component caller, Component callee) {
+        return healthy.stream()
+                .anyMatch(call ->
+                        call.getCaller().equals(caller) && call.getCallee().equals(callee) && Checks.showsErrors(call));
+    }
+
+    /** The job that holds enough of a server's connections to shut out its other clients. An application's pool also grows as an effect. */
+    public Optional<Finding.Risen> crowdAt(Component server) {
+        return findings.stream()
+                .filter(Finding.Risen.class::isInstance)
+                .map(Finding.Risen.class::cast)
+                .filter(held -> held.gauge() == Finding.Gauge.HELD
+                        && held.weight() >= CheckLimits.CROWD_CONNECTIONS
+                        && held.callee().equals(Optional.of(server))
+                        && neighbours.isJob(held.subject()))
+                .max(Comparator.comparingDouble(Finding::weight));
     }
 }

@@ -2,7 +2,7 @@ package io.gossamer.diagnosis.explain;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.ServiceId;

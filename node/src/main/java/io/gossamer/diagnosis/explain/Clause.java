@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.explain;
 
 import io.gossamer.diagnosis.explain.rules.Fault;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.diagnosis.explain.rules.Scene;
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;

@@ -1,7 +1,9 @@
 package io.gossamer.diagnosis.explain;
 
+import io.gossamer.diagnosis.locate.Trouble;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.ServiceId;
+import java.util.Locale;
 
 /**
  * A symptom, whatever raised it.
@@ -13,4 +15,8 @@ import io.gossamer.topology.ServiceId;
  * @param lossText such as "80% of requests to shop fail"
  */
 public record Complaint(
-        String id, ServiceId service, Entity entity, long onsetMillis, String kind, double loss, String lossText) {}
+        String id, ServiceId service, Entity entity, long onsetMillis, String kind, double loss, String lossText) {
+    public Trouble trouble() {
+        return new Trouble(Trouble.Kind.valueOf(kind.toUpperCase(Locale.ROOT)), onsetMillis);
+    }
+}

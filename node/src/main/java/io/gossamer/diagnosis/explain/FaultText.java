@@ -2,8 +2,8 @@ package io.gossamer.diagnosis.explain;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.rules.Fault;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.diagnosis.explain.rules.Scene;
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.services.calls.CallJudge;
 import io.gossamer.text.Durations;
@@ -60,7 +60,9 @@ record FaultText(Fault fault, List<Fault> rivals, Scene scene) {
             return fault.culprit().name();
         }
         return kind().equals(Cause.PROGRAM)
-                ? Replicas.of(fault.culprit(), scene).get(0).label()
+                ? Replicas.of(fault.culprit(), scene.complaint.entity(), scene.topology)
+                        .get(0)
+                        .label()
                 : subject();
     }
 

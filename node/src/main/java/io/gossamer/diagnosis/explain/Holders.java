@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.explain;
 
 import io.gossamer.diagnosis.explain.rules.Fault;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.diagnosis.explain.rules.Scene;
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.text.Durations;
 import io.gossamer.topology.ClientNames;
 import io.gossamer.topology.Entity;
@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Says who holds what a server's other clients need: a lock, or most of its connections. */
@@ -65,21 +64,9 @@ final class Holders {
         return Durations.format(Duration.ofSeconds((seen.lastMillis() - seen.onsetMillis()) / 1000));
     }
 
-    /** The sockets of programs with one user may count for each of them. */
     static String candidates(Observation holds, Scene scene, Function<Entity, String> names) {
-        List<Entity> alike = holds.pointsAt().stream()
-                .flatMap(endpoint -> scene.topology.resolve(endpoint).stream())
-                .flatMap(server -> scene.topology.pointingAt(server, Kind.HOLDS).stream())
-                .filter(other -> other.pointsAt().equals(holds.pointsAt())
-                        && Math.round(other.value()) == Math.round(holds.value())
-                        && other.entity().node().equals(holds.entity().node()))
-                .map(Observation::entity)
-                .distinct()
-                .toList();
-        return alike.size() <= 1
-                ? names.apply(holds.entity())
-                : alike.stream().map(Entity::name).sorted().collect(Collectors.joining(" or ")) + " on "
-                        + holds.entity().node();
+        String alike = ClientNames.holders(holds, scene.topology);
+        return alike.isEmpty() ? names.apply(holds.entity()) : alike;
     }
 
     /** Who holds most of a full server's connections, or who has just come to one that stopped answering. */

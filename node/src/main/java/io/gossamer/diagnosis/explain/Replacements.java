@@ -1,17 +1,17 @@
 package io.gossamer.diagnosis.explain;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.diagnosis.explain.rules.Fault;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
-import io.gossamer.diagnosis.explain.rules.Proof;
-import io.gossamer.diagnosis.explain.rules.Scene;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
+import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
+import io.gossamer.topology.SiteView;
+import io.gossamer.topology.Topology;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -33,52 +33,55 @@ public final class Replacements {
                 .anyMatch(cause -> cause.suspect().getMechanism().equals(MECHANISM) && cause.share(symptomId) > 0);
     }
 
-    /** Empty unless the symptom began with a replacement, has not outlasted it, and has no other known reason. */
-    static Optional<Cause> excuse(Scene scene, List<Fault> faults) {
-        long onset = scene.inquiry.onsetMillis();
-        if (scene.complaint.kind().equals("absence")
-                || lastBadMillis(scene) - onset > GAP_MILLIS_MAX
-                || scene.inquiry.nowMillis() - onset > EXCUSED_MILLIS_MAX
-                || scene.charged.stream().anyMatch(cause -> cause.locus().nature() != Locus.Nature.UNREACHED)) {
+    /**
+     * Empty unless the symptom began with a replacement, has not outlasted it, and has no other known reason.
+     *
+     * @param hasOtherReason takes the names of the replaced workloads
+     */
+    public static Optional<Cause> excuse(
+            Topology topology,
+            Inquiry inquiry,
+            Complaint complaint,
+            List<Cause> charged,
+            Predicate<List<String>> hasOtherReason) {
+        long onset = inquiry.onsetMillis();
+        if (complaint.kind().equals("absence")
+                || lastBadMillis(topology, inquiry, complaint) - onset > GAP_MILLIS_MAX
+                || inquiry.nowMillis() - onset > EXCUSED_MILLIS_MAX
+                || charged.stream().anyMatch(cause -> cause.locus().nature() != Locus.Nature.UNREACHED)) {
             return Optional.empty();
         }
         // By name, because a new pod may be on another node.
-        Set<String> reached = scene.topology.reach(scene.complaint.entity()).stream()
-                .map(Entity::name)
-                .collect(Collectors.toSet());
-        List<String> replaced = scene.topology
-                .observations()
+        Set<String> reached =
+                topology.reach(complaint.entity()).stream().map(Entity::name).collect(Collectors.toSet());
+        List<String> replaced = topology.observations()
                 .filter(seen -> seen.is(Kind.REPLACED)
                         && reached.contains(seen.entity().name())
                         && Math.abs(seen.onsetMillis() - onset) <= CauseThresholds.SLACK_NANOS / 1_000_000)
-                .filter(seen -> scene.all(seen.entity(), Kind.KILLED).noneMatch(scene::isNew))
+                .filter(seen -> topology.about(seen.entity()).stream()
+                        .noneMatch(end -> end.is(Kind.KILLED)
+                                && end.onsetMillis()
+                                        >= inquiry.earliestMillis() - CauseThresholds.TRIGGER_NANOS / 1_000_000))
                 .map(seen -> seen.entity().name())
                 .sorted()
                 .toList();
-        return faults.stream().anyMatch(fault -> isOtherReason(fault, replaced))
+        return hasOtherReason.test(replaced)
                 ? Optional.empty()
-                : replaced.stream().findFirst().map(name -> describe(name, scene));
+                : replaced.stream().findFirst().map(name -> describe(name, inquiry, complaint));
     }
 
     /** Only access logs show when failures ended. */
-    private static long lastBadMillis(Scene scene) {
-        return scene.topology.resolve(scene.complaint.entity()).stream()
-                .filter(entity -> scene.complaint.kind().equals("errors"))
-                .flatMap(entity -> scene.all(entity, Kind.FAILING))
+    private static long lastBadMillis(Topology topology, Inquiry inquiry, Complaint complaint) {
+        return topology.resolve(complaint.entity()).stream()
+                .filter(entity -> complaint.kind().equals("errors"))
+                .flatMap(new SiteView(topology, complaint.entity())::about)
+                .filter(seen -> seen.is(Kind.FAILING))
                 .mapToLong(Observation::lastMillis)
                 .max()
-                .orElse(scene.inquiry.nowMillis());
+                .orElse(inquiry.nowMillis());
     }
 
-    private static boolean isOtherReason(Fault fault, List<String> replaced) {
-        return replaced.contains(fault.culprit().name())
-                ? fault.is(Mechanism.CRASHED, Mechanism.FROZEN)
-                        || fault.proof().is(Kind.INTERRUPTED)
-                        || (fault.is(Mechanism.ERROR) && fault.convinces())
-                : fault.mechanism().proof == Proof.STATE;
-    }
-
-    private static Cause describe(String workload, Scene scene) {
+    private static Cause describe(String workload, Inquiry inquiry, Complaint complaint) {
         return Cause.harmless(
                 Phrases.summarise(CauseSuspect.newBuilder()
                                 .setIdentity(MECHANISM + " " + workload)
@@ -86,11 +89,11 @@ public final class Replacements {
                                 .setMechanism(MECHANISM)
                                 .setSubject(workload)
                                 .setDescription(workload + " is being replaced")
-                                .setService(scene.complaint.service().name())
-                                .setSymptom(scene.complaint.kind())
-                                .setOnset(Timestamps.fromMillis(scene.inquiry.onsetMillis()))
+                                .setService(complaint.service().name())
+                                .setSymptom(complaint.kind())
+                                .setOnset(Timestamps.fromMillis(inquiry.onsetMillis()))
                                 .setConfidence(Cause.MEDIUM))
                         .build(),
-                scene.complaint.service());
+                complaint.service());
     }
 }

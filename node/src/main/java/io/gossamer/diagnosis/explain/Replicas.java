@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.explain;
 
 import io.gossamer.diagnosis.explain.rules.Fault;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
 import io.gossamer.diagnosis.explain.rules.Scene;
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The instances of one program that serve the same symptom. Those that fail alike are one cause. */
-final class Replicas {
+public final class Replicas {
     private static final int HOSTS_NAMED_MAX = 3;
 
     private static final long ROLLOUT_MILLIS_MAX = Duration.ofMinutes(2).toMillis();
@@ -19,8 +19,8 @@ final class Replicas {
     private Replicas() {}
 
     /** In order of their hosts, with the instance itself. */
-    static List<Entity> of(Entity instance, Scene scene) {
-        return Stream.concat(Stream.of(instance), scene.topology.reach(scene.complaint.entity()).stream())
+    public static List<Entity> of(Entity instance, Entity victim, Topology topology) {
+        return Stream.concat(Stream.of(instance), topology.reach(victim).stream())
                 .filter(each -> each.is(Entity.Kind.INSTANCE) && each.name().equals(instance.name()))
                 .distinct()
                 .sorted()
@@ -29,7 +29,7 @@ final class Replicas {
 
     /** A replica with few requests may have logged the error too seldom to be a suspect by itself. */
     static List<Entity> failingAlike(Fault fault, List<Fault> rivals, Scene scene) {
-        return of(fault.culprit(), scene).stream()
+        return of(fault.culprit(), scene.complaint.entity(), scene.topology).stream()
                 .filter(replica -> replica.equals(fault.culprit())
                         || rivals.stream()
                                 .anyMatch(rival -> rival.culprit().equals(replica)
@@ -56,7 +56,7 @@ final class Replicas {
     }
 
     /** Such as "puma on h1 and h2", or "puma on 12 hosts". A program that is known only by its language takes the name of its service. */
-    static String label(List<Entity> replicas, Topology topology) {
+    public static String label(List<Entity> replicas, Topology topology) {
         Entity first = replicas.get(0);
         List<String> services =
                 topology.servicesOf(first).stream().map(Entity::name).distinct().toList();

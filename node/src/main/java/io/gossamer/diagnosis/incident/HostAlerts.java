@@ -2,7 +2,7 @@ package io.gossamer.diagnosis.incident;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;

@@ -4,7 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.explain.rules.Mechanism;
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;

@@ -1,13 +1,12 @@
 package io.gossamer.diagnosis.locate;
 
+import static io.gossamer.diagnosis.locate.Reason.STRENGTH;
+
 import io.gossamer.diagnosis.checks.Finding;
 import io.gossamer.diagnosis.checks.Finding.Gauge;
-import io.gossamer.diagnosis.checks.Finding.Topic;
 import io.gossamer.diagnosis.checks.Situation;
-import io.gossamer.diagnosis.locate.Reason.Kind;
-import io.gossamer.proto.MeshSnapshot.Call;
+import io.gossamer.diagnosis.snapshot.Neighbours;
 import io.gossamer.proto.MeshSnapshot.Component;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -24,306 +23,355 @@ import java.util.stream.Stream;
  * <ul>
  *   <li>A caller's own errors and strain are effects of its abnormal calls.
  *   <li>A call that is measured to be as usual clears its server. One that is not measured leads on only to a stronger reason.
- *   <li>If a server rejects only a caller that has just changed, it is that caller.
+ *   <li>If an unchanged server rejects a caller that has just changed, it is that caller.
+ *   <li>One waiting connection, or errors behind slow requests, count only if a caller is seen to wait for them.
+ *   <li>A trail that ends without a reason yields to a server nearby that has just ended.
  * </ul>
  */
 public final class Locate {
-    /** A cause precedes the first failure that is noticed by up to this time, and its date may be this much late. */
-    private static final long BEFORE_MILLIS = 60_000;
+    /** A cause precedes the first failure that is noticed by up to this time. */
+    static final long BEFORE_MILLIS = 60_000;
 
-    private static final long AFTER_MILLIS = 15_000;
+    /** A date may be off by this much, and the failures of a restart are over within this time. */
+    private static final long SLACK_MILLIS = 15_000;
 
-    /** A job that opens this many connections may shut out a server's other clients. An application's pool also grows as an effect. */
-    private static final int CROWD_CONNECTIONS = 20;
-
-    private static final Comparator<Reason> STRENGTH = Comparator.comparing(Reason::kind)
-            .thenComparing(Reason::triggered)
-            .thenComparingInt(reason -> reason.trail().size())
-            .thenComparingDouble(reason -> reason.proof().weight());
+    /** Sockets are sampled every 10 s, and logs and counts lag a little. */
+    private static final long GUESS_MILLIS = 30_000;
 
     private final Situation situation;
+    private final Neighbours neighbours;
+    private final Trouble trouble;
     private final Map<Component, List<Finding>> findings;
 
     /** Empty while a component is being explained, which ends a cycle of calls. */
     private final Map<Component, Optional<Reason>> explained = new LinkedHashMap<>();
 
-    private Locate(Situation situation) {
+    private Locate(Situation situation, Trouble trouble) {
         this.situation = situation;
-        findings = situation.findings().stream().collect(Collectors.groupingBy(Finding::subject));
+        this.trouble = trouble;
+        neighbours = situation.neighbours();
+        findings = situation.findings().stream()
+                .collect(Collectors.groupingBy(Finding::subject, LinkedHashMap::new, Collectors.toList()));
     }
 
-    public static Located in(Situation situation) {
-        Locate search = new Locate(situation);
+    public static Located in(Situation situation, Trouble trouble) {
+        Locate search = new Locate(situation, trouble);
         Optional<Reason> best = situation.neighbours().starts.stream()
                 .flatMap(start -> search.explain(start).stream())
                 .filter(reason -> reason.trail().size() > 1 || search.isNew(reason.proof()))
                 .max(STRENGTH)
-                .map(search::withCauseOfSlowness);
-        return new Located(situation, best, new LinkedHashSet<>(search.explained.keySet()));
+                .map(search::withCauseOfSlowness)
+                .map(search::unlessUnsampled)
+                .map(reason -> search.nearby(reason).orElse(reason));
+        return new Located(
+                situation, best, best.flatMap(search::runnerUp), new LinkedHashSet<>(search.explained.keySet()));
     }
 
-    private List<Finding> of(Component component) {
-        return findings.getOrDefault(component, List.of());
+    private Stream<Finding> of(Component component) {
+        return findings.getOrDefault(component, List.of()).stream();
     }
 
     private Optional<Reason> explain(Component component) {
         if (explained.putIfAbsent(component, Optional.empty()) == null) {
-            explained.put(component, search(component).map(reason -> reason.behind(component)));
+            explained.put(component, search(component));
         }
         return explained.getOrDefault(component, Optional.empty());
     }
 
     private Optional<Reason> search(Component component) {
-        Optional<Reason> own = ownReason(component);
-        Map<Component, Reason> abnormal = abnormalCalls(component);
-        List<Reason> behind = new ArrayList<>();
-        abnormal.forEach((callee, shown) -> behind.add(follow(component, callee, shown)));
-        List<Reason> beside = dependencies(component).stream()
-                .filter(callee -> !abnormal.containsKey(callee) && !isCleared(component, callee))
-                .flatMap(callee -> explain(callee).map(reason -> ofCaller(component, callee, reason)).stream())
-                .filter(reason -> isNew(reason.proof()))
+        Optional<Reason> own = ownReason(component).map(reason -> reason.behind(component));
+        Map<Component, List<Finding>> abnormal = abnormalCalls(component);
+        List<Reason> behind = abnormal.entrySet().stream()
+                .map(call -> follow(component, call.getKey(), call.getValue()).behind(component))
                 .toList();
-        if (own.filter(reason -> reason.kind() == Kind.DOWN).isPresent()) {
+        List<Reason> beside = neighbours.dependenciesOf(component).stream()
+                .filter(callee -> !abnormal.containsKey(callee) && !situation.clears(component, callee))
+                .flatMap(callee -> explain(callee)
+                        .filter(reason -> beganWithTrouble(reason, neighbours.surelyCalls(component, callee)))
+                        .map(reason -> beside(component, callee, reason).behind(component))
+                        .stream())
+                .toList();
+        if (own.filter(reason -> reason.isAtLeast(Proof.STATE)).isPresent()) {
             // Many a program exits when its database is gone.
             return Stream.concat(behind.stream(), beside.stream())
-                    .filter(reason -> reason.kind() == Kind.DOWN
-                            && reason.proof().sinceMillis() < own.get().proof().sinceMillis())
+                    .filter(reason -> reason.isAtLeast(Proof.STATE)
+                            && reason.sinceMillis() < own.get().sinceMillis())
                     .findFirst()
                     .or(() -> own);
         }
-        Optional<Reason> called = behind.stream().max(STRENGTH);
-        boolean effect = called.filter(Reason::convinces).isPresent();
-        Optional<Reason> shown = Stream.concat(
-                        own.filter(reason -> !effect || reason.kind().isAtLeast(Kind.LIMIT)).stream(), called.stream())
-                .max(STRENGTH);
-        return Stream.concat(
-                        shown.stream(),
-                        beside.stream()
-                                .filter(reason -> !effect || reason.kind().isAtLeast(Kind.UNRESOLVED)))
+        boolean effect = behind.stream().anyMatch(reason -> reason.convinces() && reason.isAtLeast(Proof.ERROR));
+        return Stream.of(
+                        own.stream().filter(reason -> !effect || reason.isAtLeast(Proof.LIMIT)),
+                        behind.stream(),
+                        beside.stream().filter(reason -> !effect || reason.isAtLeast(Proof.CONNECTION)))
+                .flatMap(reasons -> reasons)
                 .max(STRENGTH);
     }
 
-    private Set<Component> dependencies(Component component) {
-        return situation.neighbours().dependencies.getOrDefault(component, Set.of());
+    /** No call shows that it matters, so its time must. A call that is only guessed needs a closer fit. */
+    private boolean beganWithTrouble(Reason reason, boolean called) {
+        long laterMillis = reason.sinceMillis() - trouble.onsetMillis();
+        long unnoticedMillis =
+                situation.inquiry().onsetMillis() - situation.inquiry().earliestMillis();
+        return reason.sinceMillis() == 0
+                || (called || reason.mechanism().isWaiting()
+                        ? isNew(reason.proof()) && (laterMillis <= 2 * BEFORE_MILLIS || !reason.isAtLeast(Proof.STATE))
+                        : laterMillis <= GUESS_MILLIS && -laterMillis <= GUESS_MILLIS + unnoticedMillis);
     }
 
-    private boolean isCleared(Component caller, Component callee) {
-        return situation.healthy().stream()
-                .anyMatch(call ->
-                        call.getCaller().equals(caller) && call.getCallee().equals(callee) && showsErrors(call));
+    /** A wait shows at one end of the call to whatever it holds up, and a change alone explains only its callers' trouble. */
+    private Reason beside(Component caller, Component callee, Reason reason) {
+        boolean unseen = reason.mechanism().isWaiting()
+                ? neighbours.showsWaits(caller) && of(callee).noneMatch(own -> Signs.is(own, Gauge.OWED))
+                : reason.is(Mechanism.CHANGED) && !reason.culprit().equals(callee) && !neighbours.relays(caller);
+        return unseen ? reason.with(Doubt.OFF_TRAIL) : ofCaller(caller, callee, reason);
     }
 
-    /** Packets show no error inside TLS, or in a protocol that is not recognised. */
-    public static boolean showsErrors(Call call) {
-        return call.getNow().getAccuracy().isEmpty()
-                || call.getNow().getProtocolsList().stream().anyMatch(protocol -> !protocol.equals("tls"));
+    /** By callee, the caller's findings about it. Calls whose program is unknown are those of its host. */
+    private Map<Component, List<Finding>> abnormalCalls(Component caller) {
+        Set<Component> known = neighbours.dependenciesOf(caller);
+        boolean scoped = neighbours.onlyMeasures(caller);
+        Stream<Finding> ofHost = of(Finding.host(caller.getNode()))
+                .filter(finding -> finding.callee()
+                        .filter(callee -> neighbours.mayCall(caller, callee))
+                        .isPresent());
+        return Stream.concat(of(caller), ofHost)
+                .filter(finding -> signOfCall(finding).isPresent())
+                .filter(finding -> finding.callee()
+                        .filter(callee -> !callee.equals(caller) && (!scoped || known.contains(callee)))
+                        .isPresent())
+                .collect(Collectors.groupingBy(
+                        finding -> finding.callee().orElseThrow(), LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** By callee, what the caller's own findings say of it. Calls whose program is unknown are those of its host. */
-    private Map<Component, Reason> abnormalCalls(Component caller) {
-        Map<Component, Reason> calls = new LinkedHashMap<>();
-        boolean scoped = situation.neighbours().onlyMeasures(caller);
-        Stream.concat(
-                        of(caller).stream(),
-                        of(Finding.host(caller.getNode())).stream()
-                                .filter(finding -> finding.callee()
-                                        .filter(callee -> dependencies(caller).contains(callee)
-                                                || callee.getNode().isEmpty())
-                                        .isPresent()))
-                .forEach(finding -> finding.callee()
-                        .filter(callee -> !callee.equals(caller)
-                                && (!scoped || dependencies(caller).contains(callee)))
-                        .flatMap(callee -> ofCall(finding).map(kind -> Reason.of(callee, kind, finding)))
-                        .ifPresent(reason -> calls.merge(
-                                reason.culprit(),
-                                reason,
-                                (one, other) -> STRENGTH.compare(one, other) < 0 ? other : one)));
-        return calls;
+    /** Calls that dry up are effects, unless that is the symptom. */
+    private Optional<Mechanism> signOfCall(Finding finding) {
+        return Signs.isSilence(finding) && trouble.kind() == Trouble.Kind.ABSENCE
+                ? Optional.of(Mechanism.FAILING)
+                : Signs.ofCallee(finding);
     }
 
-    private static Optional<Kind> ofCall(Finding finding) {
-        return switch (finding) {
-            case Finding.Failing failing -> Optional.of(ofFailures(failing));
-            case Finding.Slow slow -> Optional.of(slow.holdsUp() ? Kind.SLOW : Kind.STRAINED);
-            case Finding.Logged logged -> logged.lasting() ? ofTopic(logged.topic()) : Optional.empty();
-            case Finding.Probed probed ->
-                probed.topic() == Topic.TIMEOUT
-                        ? Optional.of(Kind.STRAINED)
-                        : ofTopic(probed.topic()).or(() -> Optional.of(Kind.FAILING));
-            case Finding.Risen risen ->
-                switch (risen.gauge()) {
-                    case WAITING -> Optional.of(risen.value() > 1 ? Kind.SLOW : Kind.STRAINED);
-                    case LINGERING -> Optional.of(Kind.STRAINED);
-                    case UNANSWERED -> Optional.of(Kind.UNREACHABLE);
-                    case LOOKUPS -> Optional.of(Kind.UNRESOLVED);
-                    case FAILED_REQUESTS -> Optional.of(Kind.FAILING);
-                    default -> Optional.empty();
-                };
-            default -> Optional.empty();
-        };
+    private Reason follow(Component caller, Component callee, List<Finding> call) {
+        Reason shown = call.stream()
+                .map(finding -> shown(caller, callee, finding))
+                .max(STRENGTH)
+                .orElseThrow()
+                .after(trigger(callee));
+        boolean awaited = shown.convinces() && shown.is(Mechanism.NO_ANSWER);
+        Reason reason = explain(callee)
+                .map(deeper -> awaited && deeper.doubt() == Doubt.NOT_AWAITED ? deeper.with(Doubt.NONE) : deeper)
+                .filter(deeper -> tellsMore(deeper, shown))
+                .orElse(shown)
+                .reachedBy(call);
+        return acrossBadLink(caller, callee, reason).orElseGet(() -> ofCaller(caller, callee, reason));
     }
 
-    private static Kind ofFailures(Finding.Failing failing) {
-        return failing.outcome() == Finding.Outcome.ABANDONED
-                ? Kind.SLOW
-                : switch (failing.call().getNow().getCommonestError().getOutcome()) {
-                    case "refused", "unreachable" -> Kind.UNREACHABLE;
-                    case "handshake" -> Kind.CERTIFICATE;
-                    default -> Kind.ERROR;
-                };
+    /** What a finding about a call says of its callee. */
+    private Reason shown(Component caller, Component callee, Finding finding) {
+        Reason reason = Reason.of(callee, signOfCall(finding).orElseThrow(), finding);
+        if (of(callee).anyMatch(Signs::isFull)
+                && (reason.mechanism().isWaiting() || reason.is(Mechanism.UNREACHABLE))) {
+            // A server whose workers are all busy drops connections itself.
+            return Reason.of(callee, Mechanism.NO_ANSWER, finding);
+        }
+        if (reason.is(Mechanism.FAILING) && !Signs.isSilence(finding) && passesNothingOn(callee, finding)) {
+            return Reason.of(callee, Mechanism.ERROR, finding);
+        }
+        if (reason.is(Mechanism.UNREACHABLE) && neighbours.isProgram(callee)) {
+            reason = of(callee)
+                    .filter(own -> Signs.isClosed(own) && isNew(own))
+                    .map(closed -> Signs.hasMoved(closed) && neighbours.isProgram(caller)
+                            ? Reason.of(callee, Mechanism.MISDIRECTED, closed)
+                                    .blaming(caller, Mechanism.MISDIRECTED, closed)
+                            : Reason.of(callee, Mechanism.CLOSED, closed))
+                    .min(Comparator.comparing(closed -> closed.is(Mechanism.CLOSED)))
+                    .or(() -> changes(callee)
+                            .filter(change -> change.isStart() && isNew(change))
+                            .map(start -> Reason.of(callee, Mechanism.RESTARTED, start))
+                            .findFirst())
+                    .orElse(Reason.of(callee, Mechanism.BLOCKED, finding));
+        }
+        boolean isTheSymptom = neighbours.onlyMeasures(caller)
+                || (trouble.kind() != Trouble.Kind.ERRORS && finding instanceof Finding.Judged)
+                || (trouble.kind() == Trouble.Kind.LATENCY && finding instanceof Finding.Slow);
+        return Signs.isOfOneConnection(finding) && !isTheSymptom ? reason.with(Doubt.NOT_AWAITED) : reason;
     }
 
-    private static Optional<Kind> ofTopic(Topic topic) {
-        return switch (topic) {
-            case REFUSED -> Optional.of(Kind.UNREACHABLE);
-            case UNRESOLVED -> Optional.of(Kind.UNRESOLVED);
-            case CERTIFICATE -> Optional.of(Kind.CERTIFICATE);
-            case TIMEOUT -> Optional.of(Kind.SLOW);
-            case LIMIT -> Optional.of(Kind.LIMIT);
-            case ERROR, CALL -> Optional.of(Kind.ERROR);
-            case SATURATED, WARNING, UNKNOWN -> Optional.empty();
-        };
+    /** A status without a reason may pass on the fault of whatever the server calls. */
+    private boolean passesNothingOn(Component server, Finding finding) {
+        return (finding instanceof Finding.Failing || finding instanceof Finding.Judged)
+                && !neighbours.relays(server)
+                && (neighbours.isSampled(server) || !neighbours.isProgram(server))
+                && neighbours.dependenciesOf(server).stream()
+                        .filter(callee -> neighbours.surelyCalls(server, callee) || !neighbours.isMeasured(server))
+                        .filter(callee -> !neighbours.unclaimedFor(server).contains(callee))
+                        .allMatch(callee -> situation.clears(server, callee));
     }
 
-    /** @param shown what the call itself says of the callee */
-    private Reason follow(Component caller, Component callee, Reason shown) {
-        Optional<Reason> deeper = explain(callee);
-        boolean connects = !shown.kind().isAtLeast(Kind.CERTIFICATE);
-        Reason reason = deeper.filter(each -> connects
-                        ? !shown.convinces()
-                                || (each.convinces()
-                                        && (each.kind() != Kind.CHANGED
-                                                || !each.culprit().equals(callee)))
-                        : each.kind() == Kind.DOWN || (each.convinces() && isFull(callee)))
-                .orElseGet(() -> shown.withTrigger(trigger(callee).isPresent()));
-        return acrossBadLink(caller, reason, callee).orElseGet(() -> ofCaller(caller, callee, reason));
+    /** Whether the callee's own reason says more than the call to it does. */
+    private static boolean tellsMore(Reason deeper, Reason shown) {
+        boolean itself = deeper.culprit().equals(shown.culprit());
+        if (!shown.convinces()) {
+            return deeper.convinces() || !shown.isAtLeast(Proof.TIMING);
+        }
+        if (shown.isAtLeast(Proof.CONNECTION)) {
+            return deeper.isAtLeast(Proof.STATE)
+                    || (itself && (deeper.isAtLeast(Proof.LIMIT) || deeper.is(Mechanism.UNREADY)));
+        }
+        return deeper.convinces() && !(itself && deeper.is(Mechanism.CHANGED));
     }
 
-    /** Moves the blame to a caller that has just changed, if its unchanged callee rejects it or does not exist. */
+    /** A program that restarts after its calls began to fail is a victim. */
     private Reason ofCaller(Component caller, Component callee, Reason reason) {
-        boolean rejected = reason.kind() == Kind.ERROR
-                || reason.kind() == Kind.UNRESOLVED
-                || (reason.kind() == Kind.UNREACHABLE && !situation.neighbours().isProgram(callee));
-        return rejected
+        boolean connects = !reason.is(Mechanism.UNREACHABLE, Mechanism.BLOCKED);
+        Optional<Finding.Changed> change = trigger(caller)
+                .filter(each -> !each.isStart()
+                        || each.sinceMillis()
+                                < Math.max(
+                                        reason.sinceMillis(),
+                                        situation.inquiry().onsetMillis()));
+        return (!connects || reason.is(Mechanism.ERROR, Mechanism.UNRESOLVED))
                         && reason.culprit().equals(callee)
-                        && !reason.triggered()
-                        && trigger(caller).isPresent()
-                ? reason.blaming(caller, reason.kind(), reason.proof()).withTrigger(true)
+                        && reason.trigger().isEmpty()
+                        && change.isPresent()
+                ? reason.blaming(caller, connects ? reason.mechanism() : Mechanism.MISDIRECTED, reason.proof())
+                        .after(change)
                 : reason;
     }
 
-    /** A server whose workers are all busy drops connections itself. */
-    private boolean isFull(Component server) {
-        return gauge(server, Gauge.QUEUED).isPresent()
-                || of(server).stream()
-                        .anyMatch(finding ->
-                                finding instanceof Finding.Logged logged && logged.topic() == Topic.SATURATED);
-    }
-
-    private Optional<Finding> gauge(Component component, Gauge gauge) {
-        return of(component).stream()
-                .filter(finding -> finding instanceof Finding.Risen risen && risen.gauge() == gauge)
-                .findFirst();
-    }
-
-    private Optional<Reason> acrossBadLink(Component caller, Reason reason, Component callee) {
+    private Optional<Reason> acrossBadLink(Component caller, Component callee, Reason reason) {
         Set<String> ends = new LinkedHashSet<>(List.of(caller.getNode(), callee.getNode()));
-        return situation.findings().stream()
+        boolean stalls = reason.mechanism().isWaiting() || reason.is(Mechanism.BLOCKED, Mechanism.UNREACHABLE);
+        Stream<Finding> probed = situation.findings().stream()
                 .filter(finding -> finding instanceof Finding.BadLink bad
-                        && ends.size() == 2
                         && ends.contains(bad.link().getFrom())
                         && (bad.link().getTo().isEmpty()
-                                || ends.contains(bad.link().getTo()))
-                        && reason.culprit().equals(callee)
-                        && List.of(Kind.SLOW, Kind.STRAINED, Kind.UNREACHABLE).contains(reason.kind()))
+                                || ends.contains(bad.link().getTo())));
+        Stream<Finding> resent = of(Finding.host(caller.getNode()))
+                .filter(finding -> Signs.is(finding, Gauge.RESENT)
+                        && finding.callee().equals(Optional.of(callee))
+                        && Signs.crossesHosts(finding)
+                        && isNew(finding)
+                        && reason.is(Mechanism.NO_ANSWER)
+                        && of(callee).noneMatch(Signs::isFull));
+        return Stream.concat(probed, resent)
+                .filter(any -> stalls && ends.size() == 2 && reason.culprit().equals(callee))
                 .findFirst()
-                .map(link -> reason.blaming(callee, Kind.BAD_LINK, link));
+                .map(link -> reason.blaming(callee, Mechanism.BAD_LINK, link));
     }
 
     /** A host's state and shortages are those of its programs too. */
     private Optional<Reason> ownReason(Component component) {
-        boolean changed = trigger(component).isPresent();
-        boolean measures = situation.neighbours().onlyMeasures(component);
-        Stream<Reason> crowded = situation.findings().stream()
-                .filter(finding -> finding instanceof Finding.Risen risen
-                        && risen.gauge() == Gauge.HELD
-                        && risen.weight() >= CROWD_CONNECTIONS
-                        && risen.callee().equals(Optional.of(component))
-                        && situation.neighbours().isJob(risen.subject()))
-                .map(holder -> Reason.of(component, Kind.LIMIT, holder));
-        return Stream.concat(
-                        crowded,
-                        Stream.concat(
-                                        of(component).stream().filter(finding -> !measures),
-                                        of(Finding.host(component.getNode())).stream()
-                                                .filter(finding -> finding instanceof Finding.Down
-                                                        || finding instanceof Finding.Shortage))
-                                .flatMap(finding -> ofItself(finding).stream()
-                                        .map(kind -> Reason.of(
-                                                finding instanceof Finding.Down ? finding.subject() : component,
-                                                kind,
-                                                finding))))
-                .map(reason -> reason.withTrigger(changed))
+        Stream<Finding> ofHost = of(Finding.host(component.getNode()))
+                .filter(finding -> finding instanceof Finding.Down || finding instanceof Finding.Shortage);
+        boolean measures = neighbours.onlyMeasures(component);
+        Stream<Reason> own = Stream.concat(of(component).filter(any -> !measures), ofHost)
+                .filter(finding -> !(finding instanceof Finding.Shortage) || isNew(finding))
+                .flatMap(finding -> Signs.ofSubject(finding).stream()
+                        .map(mechanism -> Reason.of(
+                                finding instanceof Finding.Down ? finding.subject() : component, mechanism, finding)))
+                .map(reason -> Signs.isOfOneConnection(reason.proof())
+                                || (trouble.kind() == Trouble.Kind.LATENCY && reason.is(Mechanism.ERROR))
+                        ? reason.with(Doubt.NOT_AWAITED)
+                        : reason);
+        Stream<Reason> crowded =
+                situation.crowdAt(component).map(holder -> Reason.of(component, Mechanism.CROWDED, holder)).stream();
+        Optional<Finding.Changed> trigger = trigger(component);
+        Stream<Reason> changed = trigger.stream()
+                .filter(any -> !measures && !neighbours.isUnclaimed(component))
+                .map(change -> Reason.of(component, Mechanism.CHANGED, change)
+                        .with(explainsAlone(change) ? Doubt.NONE : Doubt.ONLY_TIMING));
+        return Stream.of(crowded, own, changed)
+                .flatMap(reasons -> reasons)
+                .map(reason -> reason.after(trigger))
                 .max(STRENGTH);
     }
 
-    private Optional<Kind> ofItself(Finding finding) {
-        return switch (finding) {
-            case Finding.Down down ->
-                switch (down.state().getState()) {
-                    case "unready" -> Optional.of(Kind.ERROR);
-                    case "closed", "loopback" -> Optional.of(Kind.WARNING);
-                    default -> Optional.of(Kind.DOWN);
-                };
-            case Finding.Shortage shortage -> Optional.of(Kind.LIMIT).filter(any -> isNew(shortage));
-            case Finding.Locked locked -> Optional.of(Kind.SLOW).filter(any -> locked.waiting() > 0);
-            case Finding.Changed changed -> Optional.of(Kind.CHANGED).filter(any -> isTrigger(changed));
-            case Finding.Logged logged
-            when logged.lasting() && logged.callee().isEmpty() ->
-                Optional.of(
-                        switch (logged.topic()) {
-                            case LIMIT -> Kind.LIMIT;
-                            case ERROR, CERTIFICATE, UNRESOLVED -> Kind.ERROR;
-                            case SATURATED, TIMEOUT, CALL, REFUSED -> Kind.STRAINED;
-                            case WARNING, UNKNOWN -> Kind.WARNING;
-                        });
-            case Finding.Risen risen ->
-                switch (risen.gauge()) {
-                    case OWED -> Optional.of(risen.value() > 1 ? Kind.SLOW : Kind.STRAINED);
-                    case QUEUED, CORES -> Optional.of(Kind.STRAINED);
-                    case FAILED_REQUESTS -> Optional.of(Kind.FAILING);
-                    default -> Optional.empty();
-                };
-            default -> Optional.empty();
-        };
+    private boolean explainsAlone(Finding.Changed change) {
+        return trouble.kind() != Trouble.Kind.LATENCY
+                && (!change.isStart() || situation.inquiry().nowMillis() - change.sinceMillis() > SLACK_MILLIS);
     }
 
     /** What is merely asked far more than usual, or is starved by a neighbour, is not at fault. */
     private Reason withCauseOfSlowness(Reason reason) {
-        if (reason.kind() != Kind.SLOW && reason.kind() != Kind.STRAINED) {
-            return reason;
-        }
-        return reason.trail().stream()
-                .flatMap(component -> gauge(component, Gauge.REQUESTS).stream())
-                .map(surge -> reason.blaming(surge.subject(), Kind.LOAD, surge))
+        Stream<Reason> load = reason.trail().stream()
+                .flatMap(this::of)
+                .filter(finding -> Signs.is(finding, Gauge.REQUESTS))
+                .map(surge -> reason.blaming(surge.subject(), Mechanism.LOAD, surge));
+        Stream<Reason> hog = situation.findings().stream()
+                .filter(finding -> Signs.is(finding, Gauge.HOST_SHARE)
+                        && finding.subject().getNode().equals(reason.culprit().getNode())
+                        && !explained.containsKey(finding.subject()))
+                .map(share -> reason.blaming(share.subject(), Mechanism.HOG, share));
+        return Stream.concat(load, hog)
+                .filter(any -> reason.mechanism().isWaiting())
                 .findFirst()
-                .or(() -> findings.keySet().stream()
-                        .filter(other ->
-                                other.getNode().equals(reason.culprit().getNode()) && !explained.containsKey(other))
-                        .flatMap(other -> gauge(other, Gauge.HOST_SHARE).stream())
-                        .map(hog -> reason.blaming(hog.subject(), Kind.HOG, hog))
-                        .findFirst())
                 .orElse(reason);
     }
 
-    private Optional<Finding> trigger(Component component) {
-        return of(component).stream()
-                .filter(finding -> finding instanceof Finding.Changed changed && isTrigger(changed))
-                .findFirst();
+    /** A host takes its quick samples only once it is asked, so the next analysis will know more. */
+    private Reason unlessUnsampled(Reason reason) {
+        return reason.convinces()
+                        && reason.is(Mechanism.NO_ANSWER, Mechanism.BLOCKED)
+                        && neighbours.isProgram(reason.culprit())
+                        && !neighbours.isSampled(reason.culprit())
+                ? reason.with(Doubt.NOT_SAMPLED)
+                : reason;
     }
 
-    private boolean isTrigger(Finding.Changed changed) {
-        return isNew(changed) && changed.sinceMillis() <= situation.inquiry().onsetMillis() + AFTER_MILLIS;
+    /** No call leads to a name server, a standby or a cluster's manager. */
+    private Optional<Reason> nearby(Reason reason) {
+        boolean unresolved = reason.is(Mechanism.UNRESOLVED) && !neighbours.isProgram(reason.culprit());
+        boolean unchanged =
+                reason.trail().stream().allMatch(step -> trigger(step).isEmpty());
+        boolean reasonless = unchanged && !reason.isAtLeast(Proof.TIMING);
+        // A server that waits for nobody may wait for one of its clients.
+        boolean waits = unchanged && reason.is(Mechanism.NO_ANSWER);
+        return findings.keySet().stream()
+                .filter(other -> !explained.containsKey(other)
+                        && (neighbours.isNameServer(other)
+                                ? unresolved || reasonless
+                                : (reasonless
+                                                || (waits
+                                                        && neighbours
+                                                                .dependenciesOf(other)
+                                                                .contains(reason.culprit())))
+                                        && neighbours.isBeside(other, explained.keySet())))
+                .flatMap(other -> ownReason(other).stream())
+                .filter(own -> own.convinces()
+                        && isNew(own.proof())
+                        && own.sinceMillis() <= situation.inquiry().onsetMillis() + SLACK_MILLIS
+                        && (own.isAtLeast(Proof.STATE)
+                                || (own.trigger().isPresent() && neighbours.isNameServer(own.culprit()))))
+                .max(Comparator.comparingLong(Reason::sinceMillis))
+                .map(own -> (unresolved && !own.isAtLeast(Proof.STATE)
+                                ? reason.blaming(own.culprit(), reason.mechanism(), reason.proof())
+                                : reason.blaming(own.culprit(), own.mechanism(), own.proof()))
+                        .after(own.trigger())
+                        .with(Doubt.NONE));
+    }
+
+    private Optional<Reason> runnerUp(Reason best) {
+        return explained.keySet().stream()
+                .flatMap(component -> ownReason(component).stream())
+                .filter(other -> other.isAtLeast(Proof.TIMING)
+                        && isNew(other.proof())
+                        && !other.culprit().getName().equals(best.culprit().getName()))
+                .max(STRENGTH);
+    }
+
+    private Stream<Finding.Changed> changes(Component component) {
+        return of(component).filter(Finding.Changed.class::isInstance).map(Finding.Changed.class::cast);
+    }
+
+    /** A start that requests went on failing after may be a deploy. One that they did well after is not. */
+    private Optional<Finding.Changed> trigger(Component component) {
+        return Stream.concat(Stream.of(component), neighbours.unclaimedFor(component).stream())
+                .flatMap(this::changes)
+                .filter(change -> change.sinceMillis() <= situation.inquiry().onsetMillis() + SLACK_MILLIS
+                        && situation.inquiry().earliestMillis() - change.sinceMillis()
+                                <= (change.isStart() ? SLACK_MILLIS : BEFORE_MILLIS))
+                .min(Comparator.comparing(Finding.Changed::isStart));
     }
 
     private boolean isNew(Finding finding) {

@@ -3,7 +3,6 @@ package io.gossamer.diagnosis.render;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.checks.Checks;
 import io.gossamer.diagnosis.checks.Finding;
-import io.gossamer.diagnosis.locate.Locate;
 import io.gossamer.proto.BriefingReply;
 import io.gossamer.proto.MeshSnapshot;
 import io.gossamer.proto.MeshSnapshot.Call;
@@ -56,7 +55,7 @@ public final class Briefing {
                         .setText(line(FindingText.of(finding, snapshot.getEndMillis())))));
         List<String> healthy = checks.healthy().stream()
                 .sorted(Comparator.comparingLong((Call call) -> -call.getNow().getCalls()))
-                .map(call -> Figures.name(call) + (Locate.showsErrors(call) ? "" : " (speed only)"))
+                .map(call -> Figures.name(call) + (Checks.showsErrors(call) ? "" : " (speed only)"))
                 .distinct()
                 .toList();
         return reply.setOmitted(checks.findings().size() - reply.getLinesCount())
@@ -88,7 +87,7 @@ public final class Briefing {
             case Finding.Down _ -> Kind.DOWN;
             case Finding.Shortage _, Finding.FullDisk _, Finding.Locked _ -> Kind.AT_LIMIT;
             case Finding.Changed _ -> Kind.CHANGED;
-            case Finding.Failing _, Finding.Probed _ -> Kind.FAILING;
+            case Finding.Failing _, Finding.Judged _, Finding.Probed _ -> Kind.FAILING;
             case Finding.Slow _ -> Kind.SLOW;
             case Finding.Logged _ -> Kind.LOGGED;
             case Finding.BadLink _ -> Kind.BAD_LINK;

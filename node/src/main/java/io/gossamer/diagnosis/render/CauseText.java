@@ -1,8 +1,22 @@
 package io.gossamer.diagnosis.render;
 
+import io.gossamer.diagnosis.locate.Doubt;
+
 /** Words the one line of a page that infers. What was measured stands in the other lines, so this one quotes nothing. */
 public final class CauseText {
     private CauseText() {}
+
+    /** As a clause. */
+    static String of(Doubt doubt) {
+        return switch (doubt) {
+            case NONE -> "";
+            case NOT_AWAITED -> "no caller is seen to wait for it";
+            case OFF_TRAIL -> "the calls on the way to it show nothing";
+            case NOT_SAMPLED -> "the sockets of its host have not been sampled yet";
+            case ONLY_TIMING -> "a change alone explains only failures that outlast it";
+            case NOT_TRACED -> "the traces do not lead there";
+        };
+    }
 
     /** @param mechanism as in the field of that name */
     public static String of(String subject, String mechanism) {

@@ -15,6 +15,7 @@ import io.gossamer.proto.LogPattern;
 import io.gossamer.proto.MeshSnapshot.Call;
 import io.gossamer.proto.MeshSnapshot.State;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Words one finding. */
 final class FindingText {
@@ -46,6 +47,7 @@ final class FindingText {
                                 full.disk().getInodes() ? "inodes" : "space");
             case Finding.Changed changed -> changed(changed, endMillis);
             case Finding.Failing failing -> name(failing.call()) + ": " + failing(failing);
+            case Finding.Judged judged -> name(judged.server()) + " " + judged.statement();
             case Finding.Slow slow -> name(slow.call()) + ": " + slow(slow);
             case Finding.Silent silent -> rate(silent.call());
             case Finding.Busier busier -> rate(busier.call());
@@ -78,7 +80,8 @@ final class FindingText {
             case "ended" -> "has not been seen running";
             case "not_listening" -> "has not been seen listening";
             case "restarting" -> "ends soon after each start";
-            case "frozen" -> "is frozen: its process is suspended";
+            case "left" -> "has not been seen on that node";
+            case "frozen", "suspended" -> "is frozen: its process is suspended";
             case "closed" -> "no longer listens on " + state.getEndpoint();
             case "loopback" -> "listens only on localhost inside its container";
             case "failed" -> "has failed";
@@ -88,7 +91,7 @@ final class FindingText {
             default -> "is " + state.getState();
         };
         return subject + name(state.getComponent()) + " " + condition
-                + (state.getSinceMillis() > 0
+                + (state.getSinceMillis() > 0 && !state.getState().equals("suspended")
                         ? (condition.startsWith("has not") ? "" : ",") + " since "
                                 + time(state.getSinceMillis(), endMillis)
                         : "")
@@ -100,13 +103,37 @@ final class FindingText {
     }
 
     private static String changed(Finding.Changed changed, long endMillis) {
+        return time(changed.sinceMillis(), endMillis) + ": " + summary(changed);
+    }
+
+    static String summary(Finding.Changed changed) {
         String summary = changed.change().getSummary();
-        return time(changed.sinceMillis(), endMillis) + ": "
-                + (summary.isEmpty() ? name(changed.subject()) + " started" : summary);
+        return summary.isEmpty() ? name(changed.subject()) + " started" : summary;
+    }
+
+    /** The words of a program that a finding has. */
+    static Optional<String> reason(Finding finding) {
+        return switch (finding) {
+            case Finding.Logged logged -> Optional.of(quotation(logged.pattern()));
+            case Finding.Probed probed -> Optional.of(quote(probed.error()));
+
+            case Finding.Judged judged -> Optional.of("it " + judged.statement());
+            case Finding.Failing failing ->
+                Optional.of(failing.call().getNow().getCommonestError().getText())
+                        .filter(text -> !text.isEmpty())
+                        .map(Figures::quote);
+            default -> Optional.empty();
+        };
+    }
+
+    static String owner(Finding.Risen risen) {
+        return risen.gauge() == Finding.Gauge.HELD && !risen.detail().isEmpty()
+                ? risen.detail()
+                : name(risen.subject());
     }
 
     private static String risen(Finding.Risen risen) {
-        String own = name(risen.subject());
+        String own = owner(risen);
         String pair = own + risen.callee().map(callee -> " → " + name(callee)).orElse("") + ": ";
         long value = Math.round(risen.value());
         String connections = count(value, "connection");
@@ -115,9 +142,11 @@ final class FindingText {
             case WAITING -> pair + connections + " waiting for a reply" + usual;
             case LINGERING -> pair + connections + " staying open" + usual;
             case UNANSWERED -> pair + connections + " on which no packet is answered";
+            case RESENT -> pair + "packets had to be sent again in " + count(value, "sample");
             case LOOKUPS -> pair + count(value, "DNS lookup") + " without a reply";
             case HELD -> pair + connections + " open" + usual;
             case QUEUED -> own + " has yet to accept " + connections + usual;
+            case OVERFLOWED -> own + " has had a full queue of connections";
             case OWED -> own + " has yet to answer on " + connections + usual;
             case UNSENT_BYTES -> pair + number(risen.value() / 1e3) + " kB waiting to be sent";
             case CORES -> own + " uses " + number(risen.value()) + " CPU cores" + usual;
@@ -200,7 +229,7 @@ final class FindingText {
         return name(call) + ": "
                 + (now.getCalls() == 0
                         ? "no " + noun(call) + "s"
-                        : number(now.getPerSecond()) + " " + noun(call) + "s a second")
+                        : number(now.getPerSecond()).replaceFirst("^1$", "1.0") + " " + noun(call) + "s a second")
                 + ", usually "
                 + (call.getUsual().getCalls() == 0
                         ? "none"

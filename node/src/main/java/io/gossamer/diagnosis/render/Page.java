@@ -1,11 +1,11 @@
 package io.gossamer.diagnosis.render;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.diagnosis.checks.Checks;
 import io.gossamer.diagnosis.checks.Finding;
 import io.gossamer.diagnosis.checks.Finding.Gauge;
 import io.gossamer.diagnosis.checks.Finding.Topic;
 import io.gossamer.diagnosis.checks.Situation;
-import io.gossamer.diagnosis.locate.Locate;
 import io.gossamer.diagnosis.locate.Located;
 import io.gossamer.diagnosis.locate.Reason;
 import io.gossamer.proto.CauseSuspect;
@@ -85,7 +85,7 @@ public final class Page {
 
     private List<String> lines() {
         List<Finding> open = new ArrayList<>(situation.findings());
-        open.removeIf(finding -> worth(finding) <= 0);
+        open.removeIf(finding -> worth(finding) <= 0 || (finding instanceof Finding.Judged && hasFigures(finding)));
         List<String> lines = new ArrayList<>();
         int bytes = 0;
         while (!open.isEmpty() && lines.size() < LINES_MAX && bytes < BYTES_MAX) {
@@ -107,6 +107,13 @@ public final class Page {
             }
         }
         return lines;
+    }
+
+    private boolean hasFigures(Finding ofPair) {
+        return situation.findings().stream()
+                .anyMatch(other -> other instanceof Finding.OfCall
+                        && other.subject().getNode().equals(ofPair.subject().getNode())
+                        && other.callee().equals(ofPair.callee()));
     }
 
     /** One change may concern several programs, and starts each. A pair's first figure says more than its further ones, or its sockets. */
@@ -157,8 +164,7 @@ public final class Page {
             // A host has many files, and a program many dependencies.
             return reached && !isOld(changed) && !changed.isStart() ? telling(finding) - 1 : 0;
         }
-        boolean closed =
-                finding instanceof Finding.Down down && down.state().getState().equals("closed");
+        boolean closed = finding instanceof Finding.Down down && down.isOfAddress();
         if ((isOld(finding) && !onTrail) || (closed && (!ofSuspect || isOld(finding)))) {
             return 0;
         }
@@ -179,7 +185,7 @@ public final class Page {
     private double telling(Finding finding) {
         boolean old = isOld(finding);
         return switch (finding) {
-            case Finding.Down down -> (down.state().getState().equals("closed") ? 5 : 9) - (old ? 4 : 0);
+            case Finding.Down down -> (down.isOfAddress() ? 5 : 9) - (old ? 4 : 0);
             case Finding.Shortage _, Finding.FullDisk _ -> old ? 4 : 8;
             case Finding.Locked locked -> locked.waiting() > 0 ? 8 : 2.5;
             case Finding.BadLink _ -> 7;
@@ -189,13 +195,14 @@ public final class Page {
                         - (logged.lasting() ? 0 : 1.5);
             case Finding.Failing failing ->
                 failing.call().getNow().getCommonestError().getText().isEmpty() ? 5.5 : 7.5;
+            case Finding.Judged judged -> judged.topic() == Topic.SILENT ? 3 : 6;
             case Finding.Slow slow -> slow.holdsUp() ? 6 : 2;
             case Finding.Backlog _ -> 6;
             case Finding.Silent _, Finding.Busier _, Finding.Probed _ -> 3;
             case Finding.Risen risen ->
                 switch (risen.gauge()) {
                     case REQUESTS, HOST_SHARE -> 7;
-                    case UNANSWERED, LOOKUPS, UNSENT_BYTES -> 5.5;
+                    case UNANSWERED, RESENT, LOOKUPS, UNSENT_BYTES -> 5.5;
                     case HELD ->
                         risen.weight() >= HELD_CONNECTIONS
                                         && situation.neighbours().isJob(risen.subject())
@@ -203,7 +210,7 @@ public final class Page {
                                 : -ON_TRAIL;
                     case WAITING, OWED, CORES -> 4.5;
                     case LINGERING -> risen.value() > 1 ? 3 : -ON_TRAIL;
-                    case QUEUED, SERIES, FAILED_REQUESTS -> 3;
+                    case QUEUED, OVERFLOWED, SERIES, FAILED_REQUESTS -> 3;
                 };
         };
     }
@@ -223,7 +230,7 @@ public final class Page {
                         && !call.getCaller().getNode().isEmpty()
                         && !troubled.contains(call.getCallee()))
                 .sorted(Comparator.comparingLong((Call call) -> -call.getNow().getCalls()))
-                .forEach(call -> showsErrors.merge(call.getCallee(), Locate.showsErrors(call), Boolean::logicalAnd));
+                .forEach(call -> showsErrors.merge(call.getCallee(), Checks.showsErrors(call), Boolean::logicalAnd));
         return Figures.list(
                 showsErrors.entrySet().stream()
                         .map(each -> Figures.name(each.getKey()) + (each.getValue() ? "" : " (speed only)"))

@@ -1,6 +1,7 @@
 package io.gossamer.diagnosis.snapshot;
 
 import io.gossamer.proto.MeshSnapshot.Component;
+import io.gossamer.text.HostNames;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Mentions;
 import io.gossamer.topology.Observation;
@@ -12,6 +13,7 @@ import io.gossamer.topology.Topology;
 import io.gossamer.topology.WorkloadName;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The components around one victim: what each may call, and what was observed of it. Identity is settled here. For one thread. */
@@ -37,9 +40,10 @@ public final class Neighbours {
     /** Where the victim's trouble shows. */
     public final List<Component> starts;
 
-    public final Map<Component, Set<Component>> dependencies = new LinkedHashMap<>();
     public final List<Sighting> sightings = new ArrayList<>();
 
+    private final Map<Component, Set<Component>> dependencies = new LinkedHashMap<>();
+    private final Map<Component, Set<Component>> unclaimed = new HashMap<>();
     private final Topology topology;
     private final SiteView site;
     private final Map<Entity, Component> components = new HashMap<>();
@@ -54,15 +58,18 @@ public final class Neighbours {
         // Programs beside the requests' way count too, such as workers, jobs and name servers, but not other
         // applications.
         Deque<Entity> open = new ArrayDeque<>(first);
+        Predicate<Entity> related =
+                other -> first.stream().noneMatch(start -> WorkloadName.areOfTwoNamespaces(start.name(), other.name()));
         topology.observations()
                 .flatMap(each -> topology.resolve(each.entity()).stream())
-                .filter(other ->
-                        first.stream().noneMatch(start -> WorkloadName.areOfTwoNamespaces(start.name(), other.name())))
+                .filter(related)
                 .forEach(open::add);
         while (!open.isEmpty() && seen.size() < COMPONENTS_MAX) {
             Entity entity = open.removeFirst();
             if (seen.add(entity)) {
-                visit(entity).forEach(open::addFirst);
+                visit(entity).stream()
+                        .filter(callee -> !entity.is(Entity.Kind.HOST) || related.test(callee))
+                        .forEach(open::addFirst);
             }
         }
     }
@@ -74,7 +81,12 @@ public final class Neighbours {
             callees.addAll(topology.calledAs(site.symptom()));
         } else if (runsCode(entity) && !topology.isContainer(entity)) {
             // A log or a directory of settings whose program is unknown may be this one's.
-            topology.unclaimedOn(entity.node()).forEach(each -> callees.add(each.entity()));
+            topology.unclaimedOn(entity.node()).forEach(each -> {
+                callees.add(each.entity());
+                unclaimed
+                        .computeIfAbsent(component(entity), first -> new LinkedHashSet<>())
+                        .add(component(each.entity()));
+            });
         }
         Set<Component> own = dependencies.computeIfAbsent(component(entity), first -> new LinkedHashSet<>());
         callees.forEach(callee -> own.add(component(callee)));
@@ -91,7 +103,7 @@ public final class Neighbours {
         return callees;
     }
 
-    private static boolean runsCode(Entity entity) {
+    public static boolean runsCode(Entity entity) {
         return entity.is(Entity.Kind.INSTANCE)
                 && (entity.role() == Product.Role.APPLICATION || entity.role() == Product.Role.WEB_SERVER);
     }
@@ -110,9 +122,10 @@ public final class Neighbours {
                 .filter(other -> !other.equals(author) && !other.is(Entity.Kind.PRODUCT))
                 .filter(other -> !seen.is(Kind.ERROR, Kind.LIMIT)
                         || ofCall
-                        || other.is(Entity.Kind.INSTANCE)
+                        || !HostNames.isAddress(other.name())
                         || other.product().isPresent()
-                        || topology.calledBy(author).contains(other))
+                        || topology.calledBy(author).contains(other)
+                        || topology.calledBy(Entity.host(author.node())).contains(other))
                 .findFirst();
     }
 
@@ -141,6 +154,104 @@ public final class Neighbours {
     /** The entity from which a component of this neighbourhood was made. */
     public Optional<Entity> entity(Component component) {
         return Optional.ofNullable(entities.get(component));
+    }
+
+    /** What it is known or likely to call. */
+    public Set<Component> dependenciesOf(Component caller) {
+        return dependencies.getOrDefault(caller, Set.of());
+    }
+
+    /** The logs and directories of settings on its host whose program is unknown. */
+    public Set<Component> unclaimedFor(Component program) {
+        return unclaimed.getOrDefault(program, Set.of());
+    }
+
+    public boolean isUnclaimed(Component component) {
+        return unclaimed.values().stream().anyMatch(each -> each.contains(component));
+    }
+
+    /** Behind a server with several sites, only an access log that names the upstream tells which one the victim's requests reach. */
+    public boolean surelyCalls(Component caller, Component callee) {
+        return entity(caller)
+                .filter(own -> site.otherSites(own).isEmpty()
+                        || !topology.calledBy(site.symptom()).isEmpty()
+                        || dependenciesOf(caller).stream()
+                                        .map(Component::getName)
+                                        .distinct()
+                                        .count()
+                                == 1)
+                .filter(own -> !isMeasured(caller)
+                        || entity(callee)
+                                .filter(topology.sureReach(List.of(own))::contains)
+                                .isPresent())
+                .isPresent();
+    }
+
+    /** Whether calls of its host whose program is unknown may be its own. */
+    public boolean mayCall(Component caller, Component callee) {
+        return dependenciesOf(caller).contains(callee)
+                || ((callee.getNode().isEmpty() || isNameServer(callee))
+                        && entity(callee)
+                                .flatMap(other ->
+                                        entity(caller).filter(own -> topology.isCalledOnlyByOthers(other, own)))
+                                .isEmpty());
+    }
+
+    /** Whether the calls of its host are measured. */
+    public boolean isMeasured(Component component) {
+        return has(Entity.host(component.getNode()), Kind.MEASURED);
+    }
+
+    /** A rollout or a scale-down takes a workload off one node. */
+    public boolean runsElsewhere(Component workload) {
+        return WorkloadName.hasNamespace(workload.getName())
+                && topology.servers().stream()
+                        .anyMatch(other -> other.name().equals(workload.getName()) && !has(other, Kind.STOPPED));
+    }
+
+    /** Whether it only passes requests on. */
+    public boolean relays(Component component) {
+        return entity(component)
+                .filter(each -> each.is(Entity.Kind.TARGET)
+                        || each.is(Entity.Kind.INSTANCE)
+                                && (each.role() == Product.Role.PROXY
+                                        || each.role() == Product.Role.WEB_SERVER
+                                        || Product.PGBOUNCER.isNameOf(each.name())))
+                .isPresent();
+    }
+
+    /** Whether its host's connections have been sampled often enough to tell who waits. */
+    public boolean isSampled(Component component) {
+        return has(Entity.host(component.getNode()), Kind.SAMPLED);
+    }
+
+    /** Whether its calls would show it if they were held up. */
+    public boolean showsWaits(Component caller) {
+        return isSampled(caller)
+                && !relays(caller)
+                && entity(caller).filter(topology::isTraced).isEmpty();
+    }
+
+    private boolean has(Entity entity, Kind kind) {
+        return topology.about(entity).stream().anyMatch(seen -> seen.is(kind));
+    }
+
+    public boolean isNameServer(Component component) {
+        return entity(component)
+                .filter(topology.serversAt(Product.DNS_PORT)::contains)
+                .isPresent();
+    }
+
+    /** Whether it is a server on one of the others' hosts, or a client of theirs that keeps a log. A client without one may have finished. */
+    public boolean isBeside(Component program, Set<Component> others) {
+        return entity(program)
+                .filter(own -> isJob(program)
+                        ? (has(own, Kind.LOGS) || topology.isContainer(own))
+                                && !Collections.disjoint(dependenciesOf(program), others)
+                        : others.stream()
+                                .anyMatch(other -> other.getNode().equals(own.node())
+                                        && !WorkloadName.areApart(other.getName(), own.name())))
+                .isPresent();
     }
 
     /** Whether a program is known to be behind it, and not only an address or a name. */

@@ -42,6 +42,7 @@ public final class Snapshots {
         Readings readings = new Readings(reads);
         CallFigures calls = new CallFigures(readings, periods);
         LogFigures logs = new LogFigures(readings, periods);
+        CpuFigures cpu = new CpuFigures(readings, periods);
         Optional<PresentStates> states =
                 periods.present() ? Optional.of(new PresentStates(readings)) : Optional.empty();
         Supplier<Optional<ListChangesReply>> changes = changes(readings, range);
@@ -52,7 +53,8 @@ public final class Snapshots {
                 .setStartMillis(range.startMillis())
                 .setEndMillis(range.endMillis())
                 .addAllCalls(calls.await())
-                .addAllLogs(logs.await());
+                .addAllLogs(logs.await())
+                .addAllCpu(cpu.await());
         measuredFrom(periods.usual(), snapshot.getCallsList(), logs.firstUsualMillis())
                 .ifPresent(from -> snapshot.setUsualStartMillis(from)
                         .setUsualEndMillis(periods.usual().endMillis()));

@@ -81,6 +81,17 @@ class BriefingTest {
     }
 
     @Test
+    void aProgramWhoseCpuHasTripledHasALine() throws Exception {
+        BriefingReply briefing = brief(USUAL_TIME + """
+                cpu { program { name: 'PostgreSQL' node: 'db1' } cores: 0.21 usual_cores: 0.03 }
+                cpu { program { name: 'encoder' node: 'web' } cores: 1.9 usual_cores: 1.2 }
+                cpu { program { name: 'cron' node: 'web' } cores: 0.1 }
+                """);
+
+        assertThat(lines(briefing)).containsExactly("PostgreSQL on db1 uses 0.21 CPU cores, usually 0.03");
+    }
+
+    @Test
     void callsThatHaveFailedAllAlongAreNotAsUsual() throws Exception {
         BriefingReply briefing =
                 brief(USUAL_TIME + call("shop", "now { calls: 60 failed: 60 } usual { calls: 600 failed: 599 }"));

@@ -2,90 +2,32 @@ package io.gossamer.diagnosis.render;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.gossamer.diagnosis.ShopFacts;
 import io.gossamer.diagnosis.checks.Situation;
 import io.gossamer.diagnosis.locate.Locate;
 import io.gossamer.diagnosis.locate.Located;
 import io.gossamer.diagnosis.locate.Reason;
+import io.gossamer.diagnosis.locate.Trouble;
 import io.gossamer.diagnosis.snapshot.Neighbours;
-import io.gossamer.proto.CallCounts;
-import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CauseSuspect;
-import io.gossamer.topology.CallTotals;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
-import io.gossamer.topology.PairCalls;
 import io.gossamer.topology.Topology;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A shop behind a proxy, with a database, a broker and a provider. The trail is followed, and its findings are listed. */
-class PageTest {
-    private static final long ONSET = 36_000_000;
-    private static final long NOW = ONSET + 30_000;
-
-    private static final Entity PROXY = Entity.instance("web1", "nginx");
-    private static final Entity SHOP = Entity.instance("web1", "shop");
-    private static final Entity DATABASE = Entity.instance("db1", "PostgreSQL");
-    private static final Entity BROKER = Entity.instance("db1", "RabbitMQ");
-    private static final Entity PROVIDER = Entity.endpoint("web1", "pay.example.com", 443);
-
-    private final Facts facts = new Facts();
-
-    @BeforeEach
-    void theSystem() {
-        int port = 8000;
-        for (Entity program : List.of(PROXY, SHOP, DATABASE, BROKER)) {
-            facts.add(program, Edge.Kind.LISTENS_ON, Entity.endpoint(program.node(), "0.0.0.0", port++), NOW);
-        }
-        facts.add(PROXY, Edge.Kind.CALLS, SHOP, NOW);
-        List.of(DATABASE, BROKER, PROVIDER).forEach(callee -> facts.add(SHOP, Edge.Kind.CALLS, callee, NOW));
-    }
-
-    private static CallTotals counts(String protocol, int succeeded, int millis, double waitedSeconds) {
-        CallTotals totals = new CallTotals();
-        totals.numbers().setProtocol(protocol);
-        totals.addSuccesses("", succeeded);
-        totals.latency().add(1_000L * millis, succeeded);
-        totals.addWaited(Math.round(1e6 * waitedSeconds));
-        return totals;
-    }
-
-    private void calls(Entity caller, Entity callee, CallTotals now) {
-        CallCounts usual = counts(now.numbers().getProtocol(), 600, 2, 1.2).build();
-        facts.add(new PairCalls(caller, callee, now.build(), 30, usual, 300, false));
-    }
-
-    private void healthy(Entity caller, Entity callee, String protocol) {
-        calls(caller, callee, counts(protocol, 60, 2, 0.12));
-    }
-
-    private void failing(Entity caller, Entity callee, String code, String text) {
-        CallTotals now = counts("http", 10, 2, 0.12);
-        now.addFailures(CallFailures.Kind.ERROR, code, text, "", 50);
-        calls(caller, callee, now);
-    }
-
-    private Observation logs(Entity author, String message) {
-        return Observation.of(author, Kind.ERROR, ONSET, NOW).measuring(50, 0).quoting(message);
-    }
-
-    private void changed(Entity program, int secondsBefore, String summary) {
-        long at = ONSET - 1_000L * secondsBefore;
-        facts.add(Observation.of(program, Kind.CHANGED, at, at).quoting(summary));
-    }
-
+/** The trail is followed, and its findings are listed. */
+class PageTest extends ShopFacts {
     private Located locate() {
-        // As between two nodes.
-        Facts received = new Facts();
-        received.addAll(facts.toPart(NOW), NOW);
+        Facts received = received();
         return Locate.in(
-                Situation.of(new Neighbours(new Topology(received), PROXY), received.calls(), new Inquiry(ONSET, NOW)));
+                Situation.of(new Neighbours(new Topology(received), PROXY), received.calls(), new Inquiry(ONSET, NOW)),
+                new Trouble(Trouble.Kind.ERRORS, ONSET));
     }
 
     private String culprit() {

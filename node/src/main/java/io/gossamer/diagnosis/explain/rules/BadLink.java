@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.explain.rules;
 
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;

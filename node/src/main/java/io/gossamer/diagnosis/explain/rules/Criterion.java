@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.explain.rules;
 
+import io.gossamer.diagnosis.locate.Proof;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;
 import java.util.Comparator;

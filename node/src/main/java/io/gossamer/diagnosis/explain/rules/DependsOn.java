@@ -1,6 +1,8 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.locate.Mechanism;
+import io.gossamer.diagnosis.locate.Proof;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Product;
 import java.util.List;

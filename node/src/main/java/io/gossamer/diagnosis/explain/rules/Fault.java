@@ -1,5 +1,7 @@
 package io.gossamer.diagnosis.explain.rules;
 
+import io.gossamer.diagnosis.locate.Mechanism;
+import io.gossamer.diagnosis.locate.Proof;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import java.util.ArrayList;

@@ -3,6 +3,7 @@ package io.gossamer.diagnosis.explain.rules;
 import io.gossamer.diagnosis.explain.Cause;
 import io.gossamer.diagnosis.explain.CauseThresholds;
 import io.gossamer.diagnosis.explain.Complaint;
+import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.text.HostNames;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Inquiry;

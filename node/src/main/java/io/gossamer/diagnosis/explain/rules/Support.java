@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.explain.rules;
 
+import io.gossamer.diagnosis.locate.Proof;
 import java.util.List;
 
 /**

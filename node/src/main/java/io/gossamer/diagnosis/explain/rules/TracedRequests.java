@@ -1,12 +1,12 @@
 package io.gossamer.diagnosis.explain.rules;
 
 import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.explain.Causes;
 import io.gossamer.diagnosis.explain.Locus;
-import io.gossamer.topology.Entity;
+import io.gossamer.diagnosis.locate.Mechanism;
+import io.gossamer.diagnosis.locate.Proof;
 import io.gossamer.topology.Observation;
-import io.gossamer.topology.Product;
 import io.gossamer.topology.Topology;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,31 +73,8 @@ public final class TracedRequests implements Doubt {
     }
 
     /** Whether a fault gives the reason that a charged place lacks. */
-    public static boolean explains(Fault fault, Cause charged, Topology topology) {
-        List<Entity> there = topology.resolve(Entity.host(""), charged.locus().entity());
-        boolean itself = there.contains(fault.culprit());
-        boolean onPath = !Collections.disjoint(there, fault.path());
-        boolean hard = fault.mechanism().isHard();
-        // Callers that lose a store fall back on something slower.
-        boolean fallback = hard && fault.culprit().role() == Product.Role.STORE;
-        // Its callers have a better name for a stopped "java".
-        boolean nameless = itself
-                && charged.isConfident()
-                && fault.is(Mechanism.STOPPED)
-                && Product.isRuntime(fault.culprit().name());
-        boolean saysMore = onPath && !(itself && fault.mechanism().isWaiting());
-        return fault.convinces()
-                && switch (charged.locus().nature()) {
-                    case EXPLAINED -> false;
-                    case REPEATING -> fallback;
-                    case FAILING -> saysMore;
-                    case UNREACHED -> saysMore && !nameless;
-                    case SLOW ->
-                        fallback
-                                || (onPath
-                                        && (hard
-                                                || fault.is(Mechanism.LIMIT)
-                                                || (!itself && !topology.isTraced(fault.culprit()))));
-                };
+    private static boolean explains(Fault fault, Cause charged, Topology topology) {
+        Locus locus = new Locus(fault.culprit(), Locus.Nature.EXPLAINED, fault.path());
+        return fault.convinces() && Causes.explains(locus, fault.mechanism(), charged, topology);
     }
 }

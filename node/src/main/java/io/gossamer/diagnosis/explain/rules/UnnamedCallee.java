@@ -1,5 +1,6 @@
 package io.gossamer.diagnosis.explain.rules;
 
+import io.gossamer.diagnosis.locate.Mechanism;
 import java.util.Optional;
 
 /** Keeps a message such as "EOF" or "connection refused" from convicting the program that logs it. */

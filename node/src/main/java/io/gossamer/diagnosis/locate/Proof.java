@@ -1,4 +1,4 @@
-package io.gossamer.diagnosis.explain.rules;
+package io.gossamer.diagnosis.locate;
 
 /** The kinds of evidence for a fault, from the weakest to the strongest. */
 public enum Proof {
@@ -13,10 +13,16 @@ public enum Proof {
     STATE("the state of a process or host"),
     REQUESTS("the traces of the bad requests");
 
-    final String phrase;
+    public final String phrase;
 
     Proof(String phrase) {
         this.phrase = phrase;
+    }
+
+    /** From 0. */
+    @SuppressWarnings("EnumOrdinal") // They are declared in order of strength.
+    public int rank() {
+        return ordinal();
     }
 
     public boolean isAtLeast(Proof other) {

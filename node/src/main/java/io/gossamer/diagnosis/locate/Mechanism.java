@@ -1,4 +1,4 @@
-package io.gossamer.diagnosis.explain.rules;
+package io.gossamer.diagnosis.locate;
 
 import io.gossamer.proto.CauseSuspect;
 import java.util.Locale;
