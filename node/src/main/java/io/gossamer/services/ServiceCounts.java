@@ -100,16 +100,20 @@ final class ServiceCounts implements ShareEvidence.Counts {
                 : healthy(requests, all.steps.steadyPeriods());
     }
 
-    /** Empty if the window has no bad request. */
+    /** Empty if the window has no bad request, unless a node remembers trouble before it. */
     Optional<Trend> trend(ServiceRule rule) {
         boolean errors = rule == ServiceRule.ERRORS;
         if (sum(errors ? Requests::getFailed : Requests::getSlow) == 0) {
-            return Optional.empty();
+            Defect defect = errors ? Defect.FAILED : Defect.SLOW;
+            double[] total = total(defect, BadShare.Scale.STEPS);
+            double requests = Arrays.stream(total).sum();
+            long measured = Arrays.stream(total).filter(step -> step > 0).count();
+            return Optional.of(new Trend(0, 0, measured * stepMillis, requests)).filter(any -> isRecovering(defect));
         }
         BadShare steps = test(errors ? Defect.FAILED : Defect.SLOW).steps;
         BadShare lost = errors ? steps : test(Defect.STALLED).steps;
-        return Optional.of(
-                new Trend(lost.presentShare(), steps.healthyPeriods() * stepMillis, steps.quietPeriods() * stepMillis));
+        return Optional.of(new Trend(
+                lost.presentShare(), steps.healthyPeriods() * stepMillis, steps.quietPeriods() * stepMillis, 0));
     }
 
     private Assessment healthy(double requests, int steps) {

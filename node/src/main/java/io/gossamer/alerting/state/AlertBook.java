@@ -128,7 +128,7 @@ final class AlertBook {
             if (plan.reopened().contains(CausePlan.trouble(before))) {
                 // Its successor opens below, and has waited for long enough.
                 detected.computeIfPresent(trouble, (same, detection) -> detection.lasted(Long.MAX_VALUE));
-                round.add(replaced(before, now), List.of(), List.of());
+                round.add(replaced(before, now), List.of(before.getCauseId()), List.of());
                 open--;
                 continue;
             }

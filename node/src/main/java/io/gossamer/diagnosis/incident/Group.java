@@ -24,6 +24,21 @@ record Group(TrackedIncident state, List<AlertRecord> members, boolean ongoing) 
         return present.isEmpty() ? unmuted : present;
     }
 
+    /** An alert that has resolved cannot speak for requests that began to fail afterwards, as those of a flapping site do. */
+    boolean mayBeLedBy(AlertRecord speaker) {
+        return members.stream()
+                .noneMatch(
+                        alert -> failsAfter(alert, speaker, alert.getEpisode().getOnsetNanos()));
+    }
+
+    /** Whether the alert is about requests or probes that still fail, and began after the other had resolved. */
+    static boolean failsAfter(AlertRecord alert, AlertRecord other, long beganNanos) {
+        return other.hasResolvedAt()
+                && (SymptomAlerts.isSymptom(alert) || alert.containsLabels("target"))
+                && !alert.getEpisode().hasHealthyNanos()
+                && beganNanos > other.getResolvedAt().getStateNanos();
+    }
+
     /** Whether the diagnosis passes through a component or blames it. */
     boolean hasOnTrail(String name) {
         return state.getCause().getName().equals(name)

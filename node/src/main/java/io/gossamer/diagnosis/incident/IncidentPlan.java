@@ -160,9 +160,11 @@ final class IncidentPlan {
     /** The alert about the culprit speaks if it can when the page is due. Otherwise a {@code root_cause} alert does. */
     private void speakFor(Group group) {
         TrackedIncident state = group.state();
-        Optional<AlertRecord> own = mesh.incidentAlert(state.getKey());
+        Optional<AlertRecord> own = mesh.incidentAlert(state.getKey()).filter(group::mayBeLedBy);
+        Optional<AlertRecord> lead = mesh.control().alert(state.getLeadId());
         Optional<AlertRecord> culprit = !state.getLeadId().isEmpty()
-                ? mesh.control().alert(state.getLeadId())
+                        && lead.stream().allMatch(group::mayBeLedBy)
+                ? lead
                 : group.members().stream()
                         .filter(alert -> own.isEmpty() && alert.getEpisode().getCulprit() && canLead(alert))
                         .min(Comparator.comparing(alert -> !Mesh.leadId(alert).isEmpty()));
@@ -264,7 +266,6 @@ final class IncidentPlan {
         return alerts.stream().filter(alert -> {
             TrackedIncident earlier = alert.getEpisode().getIncident();
             return alert.getEpisode().getCulprit()
-                    && earlier.getLeadId().isEmpty()
                     && earlier.getCause()
                             .getCulprit()
                             .equals(group.state().getCause().getCulprit())
@@ -324,7 +325,11 @@ final class IncidentPlan {
                 add(member, new Relation.Awaits("further probes"));
             }
             if (!member.getId().equals(lead.getId()) && !member.getId().equals(lead.getCauseId())) {
-                add(member, new Relation.ExplainedBy(lead.getId()));
+                add(
+                        member,
+                        Group.failsAfter(member, lead, member.getPendingAt().getStateNanos())
+                                ? ANALYSIS
+                                : new Relation.ExplainedBy(lead.getId()));
             }
             victim(member, group, lead).ifPresent(victim -> victims.put(CausePlan.trouble(member), victim));
         }

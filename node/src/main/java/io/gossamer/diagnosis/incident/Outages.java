@@ -201,7 +201,7 @@ final class Outages {
         long onset = counts.map(each -> mesh.stateNanosOf(each.onsetUnixMillis()))
                 .orElse(alert.getPendingAt().getStateNanos());
         long healthyNanos = Math.max(
-                1_000_000 * trend.healthyMillis(),
+                1_000_000 * trend.healthyMillisAfter(last.map(Episode::getShare).orElse(0.0)),
                 alert.hasClearSince() && counts.isEmpty()
                         ? Math.max(1, now - alert.getClearSince().getStateNanos())
                         : 0);
@@ -225,9 +225,22 @@ final class Outages {
         }
         return new Measurement(
                 alert.hasUnjudgedSince() ? Health.UNKNOWN : Health.FAILING,
-                alert.getPendingAt().getStateNanos() - (role == Role.PROBE ? PROBE_LAG_NANOS : 0),
+                role == Role.PROBE
+                        ? probeOnsetNanos(alert)
+                        : alert.getPendingAt().getStateNanos(),
                 0,
                 0);
+    }
+
+    /** An estimate must not reach back into an alert that has resolved, or its incident would seem to go on. */
+    private long probeOnsetNanos(AlertRecord alert) {
+        long estimate = alert.getPendingAt().getStateNanos() - PROBE_LAG_NANOS;
+        return alert.hasEpisode()
+                ? estimate
+                : mesh.latestResolved(alert.getRule(), alert.getKey())
+                        .map(earlier ->
+                                Math.max(estimate, earlier.getResolvedAt().getStateNanos()))
+                        .orElse(estimate);
     }
 
     private Outage.Analysis analysis(AlertRecord alert) {

@@ -39,11 +39,11 @@ final class Incident {
                 .clearFormer()
                 .setCulprit(member.analysis().culprit());
         preferAsVictim(member);
-        if (isOpening()) {
+        if (isOpening() && (member.episode.hasDueNanos() || leading().anyMatch(other -> !other.isEcho()))) {
             state.setOnsetNanos(Math.min(state.getOnsetNanos(), member.episode.getOnsetNanos()));
-            if (member.episode.getCulprit()) {
-                state.clearVictim();
-            }
+        }
+        if (isOpening() && member.episode.getCulprit()) {
+            state.clearVictim();
         }
     }
 
@@ -167,13 +167,17 @@ final class Incident {
                                 > TrackLimits.SITES_TOGETHER_NANOS);
     }
 
-    /** Whether it began before the first page and shares an abnormal call with a member, so that it was only noticed late. */
+    /** Whether it began before the first page and shares an abnormal call with a member, so that it was only noticed late. A member that has left an incident had its first page there. */
     private boolean beganWithIt(Member outage) {
         long lateNanos =
                 outage.outage.role() == Role.ECHO ? outage.outage.timing().lookBackNanos() : 0;
         return outage.episode.getOnsetNanos() - lateNanos <= state.getOpenedNanos()
                 && (outage.isEcho() || !outage.hadWaitedBy(state.getOnsetNanos()))
-                && members.stream().anyMatch(outage::sharesCallWith);
+                && members.stream()
+                        .anyMatch(member -> outage.sharesCallWith(member)
+                                && (member.episode.getLeft().isEmpty()
+                                        || outage.isEcho()
+                                        || outage.diagnosis().isEmpty()));
     }
 
     /** Whether this is its diagnosis, or the one that a member has now for the trouble with which it opened. */

@@ -125,12 +125,17 @@ final class Member {
 
     /** Trouble that has been much milder for a while can become much worse again. It counts once, so that swings stop paging. */
     private void followEasing(double share) {
-        if (episode.getEased() || share == 0 || episode.getShare() - share < TrackLimits.WORSE_SHARE) {
+        double fall = episode.getShare() - share;
+        // The first figure may be that of a burst.
+        boolean settling = nowNanos - episode.getOnsetNanos() < TrackLimits.SETTLED_NANOS;
+        if (episode.getEased()
+                || share == 0
+                || fall < (settling ? TrackLimits.RISING_SHARE : TrackLimits.WORSE_SHARE)) {
             episode.clearMilderNanos();
         } else if (!episode.hasMilderNanos()) {
             episode.setMilderNanos(nowNanos);
         } else if (nowNanos - episode.getMilderNanos() >= TrackLimits.STEADY_NANOS) {
-            episode.setShare(share).setEased(true);
+            episode.setShare(share).setEased(fall >= TrackLimits.WORSE_SHARE).clearMilderNanos();
         }
     }
 

@@ -40,6 +40,9 @@ public final class TrackLimits {
     /** A share is steady once it has risen by less than {@link #RISING_SHARE} for this long. Until then, the outage is building up. */
     static final long STEADY_NANOS = Duration.ofSeconds(30).toNanos();
 
+    /** A window of counts has passed, and the share after it is steady. */
+    static final long SETTLED_NANOS = Duration.ofSeconds(90).toNanos();
+
     static final double RISING_SHARE = 0.15;
 
     private TrackLimits() {}

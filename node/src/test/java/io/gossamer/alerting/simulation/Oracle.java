@@ -81,6 +81,9 @@ final class Oracle {
             oracle.checkResolved(inbox);
             oracle.checkNotWokenAfterRepair(inbox);
         }
+        mesh.misfiled.stream()
+                .findFirst()
+                .ifPresent(alert -> oracle.violations.add("7: listed under a resolved incident: " + alert));
         return oracle.violations;
     }
 
@@ -221,6 +224,7 @@ final class Oracle {
             int failing = fault.start() + fault.failureLag();
             int severe = failing + fault.severeAfter();
             boolean fresh = fault.severeAfter() == 0
+                    && !continuesReportedFault(fault)
                     && (always(failing - gapSeconds(site, failing), failing, second -> isSeenHealthy(site, second))
                             || followsAnotherReason(fault));
             boolean worse = always(severe - SETTLED_SECONDS, severe, second -> isSeenMild(site, second));
@@ -238,6 +242,15 @@ final class Oracle {
                         .formatted(receiver, site, worse ? "became much worse" : "failed anew", severe));
             }
         }
+    }
+
+    /** Loss on a link that is already lossy is one fault whose effect pauses, and property 3 allows that no second page. */
+    private boolean continuesReportedFault(Fault fault) {
+        return fault.kind() == Kind.LOSSY_LINK
+                && faultsOf(fault.stack()).stream()
+                        .anyMatch(other -> other.kind() == fault.kind()
+                                && other.start() < fault.start()
+                                && other.isReported(fault.start()));
     }
 
     /** The end of rare failures takes a whole window to prove. */

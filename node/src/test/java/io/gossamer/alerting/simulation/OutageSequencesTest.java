@@ -176,6 +176,27 @@ class OutageSequencesTest {
         assertThat(pages.getLast().second()).isBetween(500, 520);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"DATABASE_FULL", "DATABASE_CRASH", "SITE_BUG"})
+    void aFaultThatKeepsReturningUnderASilenceIsNotListedUnderItsResolvedIncident(Kind kind) {
+        for (int gap : List.of(20, 35, 50, 65, 80)) {
+            for (int round = 1; round <= 4; round++) {
+                Scenario series = new Scenario();
+                Stack stack = new Stack("x", 1, gap % 2 == 0);
+                series.stacks.add(stack);
+                Period silenced = new Period(round * (40 + gap) + 15, 900);
+                List.of("service_errors", "target_down")
+                        .forEach(rule -> series.silences.add(new Scenario.Silence("rule", rule, silenced)));
+                for (int start = 20; start < 20 + 5 * (40 + gap); start += 40 + gap) {
+                    series.faults.add(new Fault(kind, stack, start, start + 40, 0, 0, 0));
+                }
+                assertThat(new SimulatedMesh(series).run().misfiled)
+                        .as("%d s apart, silenced after %d", gap, round)
+                        .isEmpty();
+            }
+        }
+    }
+
     @Test
     void aMutedHostThatTakesItsSiteDownIsOnePageThatNamesIt() {
         scenario.silences.add(new Scenario.Silence("rule", "node_unreachable", new Period(0, Fault.NEVER)));

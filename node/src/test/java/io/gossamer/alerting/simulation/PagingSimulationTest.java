@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  *   <li>Every page is resolved after its repair, and not before.
  *   <li>Trouble that returns after a recovery, goes on for another reason or becomes much worse pages again.
  *   <li>Trouble that is over wakes nobody.
+ *   <li>Trouble that begins after an incident has resolved is not listed under it, even while it is muted.
  * </ol>
  *
  * <p>{@code -Dseed.first} and {@code -Dseeds} choose other seeds.
@@ -62,7 +63,7 @@ class PagingSimulationTest {
     @ValueSource(
             longs = {
                 643, 10_129, 10_214, 12_110, 12_684, 13_650, 13_704, 14_543, 17_344, 17_594, 19_131, 20_132, 20_665,
-                20_780, 21_723
+                20_780, 21_723, 40_193, 42_049, 43_159, 43_674, 43_733, 44_911, 46_049, 46_338, 46_920, 47_352, 48_879
             })
     void aRareOrderOfEventsLosesNoPage(long seed) {
         Scenario scenario = Scenario.draw(seed);

@@ -2,6 +2,7 @@ package io.gossamer.alerting.simulation;
 
 import io.gossamer.alerting.ReceiverSet;
 import io.gossamer.alerting.dispatch.Dispatcher;
+import io.gossamer.alerting.paging.Paging;
 import io.gossamer.alerting.route.Routing;
 import io.gossamer.alerting.rule.AlertRules;
 import io.gossamer.alerting.rule.DetectorRegistry;
@@ -39,6 +40,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -71,6 +73,9 @@ final class SimulatedMesh implements Clock {
     final List<Inbox> inboxes = new ArrayList<>();
     /** One line per change of an alert, for the report of a failure. */
     final List<String> trace = new ArrayList<>();
+
+    /** The alerts that were listed under an incident which had resolved before their present trouble began. */
+    final Set<String> misfiled = new TreeSet<>();
 
     private final Scenario scenario;
     private final Settings settings;
@@ -215,9 +220,24 @@ final class SimulatedMesh implements Clock {
                 monitor.evaluate();
                 evaluator.onTick(system.picture(state.view()), true).forEach(this::apply);
                 deliver();
+                open().stream().filter(this::isMisfiled).forEach(alert -> misfiled.add(describe(alert)));
             }
         }
         return this;
+    }
+
+    private boolean isMisfiled(AlertRecord alert) {
+        return alert.hasFiringAt()
+                && !Paging.isRecovering(alert)
+                && alert.getRule().matches("service_.*|target_down")
+                && state.view()
+                        .alert(alert.getCauseId())
+                        .filter(lead -> lead.hasResolvedAt()
+                                && lead.getResolvedAt().getStateNanos()
+                                        < Math.max(
+                                                alert.getPendingAt().getStateNanos(),
+                                                alert.getEpisode().getOnsetNanos()))
+                        .isPresent();
     }
 
     private boolean isBusy() {
@@ -297,7 +317,7 @@ final class SimulatedMesh implements Clock {
     }
 
     private String describe(AlertRecord alert) {
-        return "%4d   %.4s %s %s %s %s%s cause=%.4s %s%s"
+        return "%4d   %.4s %s %s %s %s%s cause=%.4s %s%s %.10s %s %s %.2f%s"
                 .formatted(
                         second,
                         alert.getId(),
@@ -308,6 +328,11 @@ final class SimulatedMesh implements Clock {
                         alert.hasClearSince() ? " clear" : alert.hasUnjudgedSince() ? " blind" : "",
                         alert.getCauseId(),
                         alert.getSilencedBy(),
-                        alert.getInhibitedBy());
+                        alert.getInhibitedBy(),
+                        alert.getEpisode().getIncident().getKey(),
+                        alert.getEpisode().getIncident().getCause().getName(),
+                        alert.getEpisode().getIncident().getCause().getKind(),
+                        alert.getEpisode().getShare(),
+                        alert.getEpisode().hasHealthyNanos() ? " healthy" : "");
     }
 }
