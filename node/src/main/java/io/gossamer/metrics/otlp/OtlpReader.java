@@ -70,14 +70,11 @@ final class OtlpReader implements MetricSource {
                     .add(hidden);
         });
         for (Map.Entry<Long, List<Labels>> entry : streams.entrySet()) {
-            Streams.Stream stream;
-            try {
-                stream = Streams.Stream.of(entry.getValue().get(0));
-            } catch (IllegalArgumentException foreign) {
-                continue;
+            Labels hidden = entry.getValue().get(0);
+            Optional<Streams.Stream> stream = Streams.Stream.find(hidden);
+            if (stream.isPresent()) {
+                visitor.visit(stream.get().describe(entry.getKey(), hidden.get("instance")));
             }
-            visitor.visit(
-                    stream.describe(entry.getKey(), entry.getValue().get(0).get("instance")));
         }
     }
 

@@ -22,9 +22,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +66,7 @@ public final class OtlpStore implements MetricStore {
 
     private final Map<String, Integer> activeByService = new HashMap<>();
     private final AtomicLong collisions = new AtomicLong();
+    private final SharedTargets targets;
     private OtlpTranslator translator;
     private volatile CompletableFuture<?> migration = CompletableFuture.completedFuture(null);
     private volatile CompletableFuture<?> patience = migration;
@@ -72,6 +75,7 @@ public final class OtlpStore implements MetricStore {
         this.series = series;
         this.clock = clock;
         this.node = node;
+        targets = new SharedTargets(series, node);
         translator = new OtlpTranslator(node);
     }
 
@@ -119,16 +123,26 @@ public final class OtlpStore implements MetricStore {
             throws StorageException {
         long oldest = oldestMillis();
         long newest = newestMillis();
-        Streams streams = new Streams();
-        Map<Labels, List<MetricSample>> byStream = new LinkedHashMap<>();
+        List<MetricSample> timely = new ArrayList<>(points.size());
         for (MetricSample point : points) {
             if (millis(point) < oldest || millis(point) > newest) {
                 outcomes.accept(point, millis(point) < oldest ? MetricOutcome.TOO_OLD : MetricOutcome.TOO_NEW);
             } else {
-                byStream.computeIfAbsent(streams.key(point), absent -> new ArrayList<>(1))
-                        .add(point);
+                timely.add(point);
             }
         }
+        Streams streams = new Streams();
+        Map<Labels, List<MetricSample>> byStream = new LinkedHashMap<>();
+        List<MetricSample> separate = targets.separate(timely, oldest);
+        IdentityHashMap<MetricSample, MetricSample> asSent = new IdentityHashMap<>();
+        for (int i = 0; i < separate.size(); i++) {
+            MetricSample point = separate.get(i);
+            asSent.put(point, timely.get(i));
+            byStream.computeIfAbsent(streams.key(point), absent -> new ArrayList<>(1))
+                    .add(point);
+        }
+        BiConsumer<MetricSample, MetricOutcome> report =
+                (point, outcome) -> outcomes.accept(Objects.requireNonNull(asSent.get(point)), outcome);
         try {
             for (Map.Entry<Labels, List<MetricSample>> entry : byStream.entrySet()) {
                 List<MetricSample> own = entry.getValue();
@@ -136,9 +150,9 @@ public final class OtlpStore implements MetricStore {
                 Optional<Active> stream =
                         admit(entry.getKey().fingerprint(), own.get(0).origin().service(), streamsMax);
                 if (stream.isPresent()) {
-                    write(entry.getKey(), stream.get(), own, outcomes);
+                    write(entry.getKey(), stream.get(), own, report);
                 } else {
-                    own.forEach(point -> outcomes.accept(point, MetricOutcome.SERIES_LIMIT));
+                    own.forEach(point -> report.accept(point, MetricOutcome.SERIES_LIMIT));
                 }
             }
         } catch (StorageException failure) {
@@ -295,7 +309,8 @@ public final class OtlpStore implements MetricStore {
 
     /**
      * Copies the points that an earlier release left in the trace store, beyond any limit on series. That store stays as it is, so a rollback
-     * finds its metrics. Copying a point again changes nothing, and later runs begin with the last hour that was copied.
+     * finds its metrics. Copying a point again changes nothing, and later runs begin with the last hour that was copied. That needs the same
+     * series in every run and release, so {@link SharedTargets} marks none of these points.
      */
     public void migrate(TraceStore traces, BooleanSupplier proceed) throws StorageException {
         Map<String, String> notes =

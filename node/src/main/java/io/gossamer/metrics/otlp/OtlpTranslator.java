@@ -50,6 +50,9 @@ final class OtlpTranslator {
 
     private static final Set<String> IDENTIFYING = Set.of("service.name", "service.namespace", "service.instance.id");
 
+    /** The label of {@link SharedTargets}. A marked resource's {@code target_info} has it too, so that the two can be joined. */
+    private static final String MARK = OtlpNames.label(Streams.RESOURCE_HASH);
+
     /** A total that has had no sample for this long is repeated at the start of its next delta. */
     private static final long QUIET_MILLIS = 90_000;
 
@@ -93,7 +96,7 @@ final class OtlpTranslator {
     Labels begin(MetricSample point, SampleSink sink) throws StorageException {
         if (!point.origin().equals(origin)) {
             origin = point.origin();
-            target = target(point.origin());
+            target = target(point.origin(), node);
             info = labels(
                     point.origin().resource().getAttributesList().stream()
                             .filter(each -> !IDENTIFYING.contains(each.getKey()))
@@ -112,7 +115,11 @@ final class OtlpTranslator {
                     point.metric().getUnit(),
                     point.metric().getDescription());
         }
-        return labels(point.attributes(), target, name);
+        Labels labels = labels(point.attributes(), target, name);
+        if (!info.get(MARK).equals(labels.get(MARK))) {
+            info = info.with(MARK, labels.get(MARK));
+        }
+        return labels;
     }
 
     /** Adds a sample of the current stream's {@code target_info}, if one is due. */
@@ -124,7 +131,7 @@ final class OtlpTranslator {
     }
 
     /** Without an instance id, the host and the process stand in for it, or the counters of all hosts would be one series. */
-    private Labels target(Origin origin) {
+    static Labels target(Origin origin, String node) {
         Map<String, String> resource = Attributes.toMap(origin.resource().getAttributesList());
         String namespace = resource.getOrDefault("service.namespace", "");
         String process = resource.containsKey("process.pid") ? ":" + resource.get("process.pid") : "";

@@ -45,7 +45,7 @@ final class StreamReader {
         this.store = store;
         this.fromMillis = fromMillis;
         this.toMillis = toMillis;
-        stream = Streams.Stream.of(hidden);
+        stream = Streams.Stream.find(hidden).orElseThrow();
         visible = OtlpTranslator.withWriter(
                 OtlpTranslator.labels(
                         stream.shape().getAttributesList(),

@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -31,6 +32,9 @@ final class Streams {
 
     static final String WRITER = "writer";
 
+    /** An attribute of each kept resource, and of the points that {@link SharedTargets} marks. */
+    static final String RESOURCE_HASH = "gossamer.resource";
+
     /** A whole resource can have megabytes. These are the attributes that readers use. */
     private static final Set<String> KEPT = Set.of(
             "service.name",
@@ -43,22 +47,28 @@ final class Streams {
 
     /** @param shape holds the attributes of any type of point, and the bounds of a histogram */
     record Stream(Metric metric, Resource resource, HistogramDataPoint shape) {
-        /** Throws {@link IllegalArgumentException} for labels that were not made here. */
-        static Stream of(Labels hidden) {
+        /** Empty for labels that were not made here. */
+        static Optional<Stream> find(Labels hidden) {
             try {
                 Base64.Decoder text = Base64.getDecoder();
-                return new Stream(
+                return Optional.of(new Stream(
                         Metric.parseFrom(text.decode(hidden.get("metric"))),
                         Resource.parseFrom(text.decode(hidden.get("resource"))),
-                        HistogramDataPoint.parseFrom(text.decode(hidden.get("shape"))));
-            } catch (InvalidProtocolBufferException foreign) {
-                throw new IllegalArgumentException(foreign);
+                        HistogramDataPoint.parseFrom(text.decode(hidden.get("shape")))));
+            } catch (InvalidProtocolBufferException | IllegalArgumentException foreign) {
+                return Optional.empty();
             }
+        }
+
+        boolean isMarked() {
+            return !Attributes.text(shape.getAttributesList(), RESOURCE_HASH).isEmpty();
         }
 
         MetricSeries describe(long id, String instance) {
             Map<String, String> sender = new TreeMap<>(Attributes.toMap(resource.getAttributesList()));
             sender.put("instance", instance);
+            Map<String, String> attributes = Attributes.toMap(shape.getAttributesList());
+            attributes.remove(RESOURCE_HASH);
             return new MetricSeries(
                     id,
                     Attributes.text(resource.getAttributesList(), Attributes.SERVICE_NAME),
@@ -68,7 +78,7 @@ final class Streams {
                     DataPoints.type(metric),
                     !metric.hasGauge() && !DataPoints.isDelta(metric),
                     metric.getSum().getIsMonotonic(),
-                    Attributes.toMap(shape.getAttributesList()),
+                    attributes,
                     sender);
         }
     }
@@ -94,7 +104,7 @@ final class Streams {
                 "origin",
                 Integer.toHexString(point.origin().hashCode()),
                 "resource",
-                resources.computeIfAbsent(point.origin(), Streams::resource),
+                resources.computeIfAbsent(point.origin(), origin -> encode(kept(origin))),
                 "shape",
                 encode(shape.build())));
     }
@@ -109,16 +119,16 @@ final class Streams {
     }
 
     /** A hash stands for the other attributes, so that processes stay apart. */
-    private static String resource(Origin origin) {
+    static Resource kept(Origin origin) {
         Resource whole = origin.resource();
         long hash =
                 Labels.fingerprint(Attributes.toMap(whole.getAttributesList()).toString());
-        return encode(Resource.newBuilder()
+        return Resource.newBuilder()
                 .addAllAttributes(whole.getAttributesList().stream()
                         .filter(attribute -> KEPT.contains(attribute.getKey()))
                         .toList())
-                .addAttributes(Attributes.of("gossamer.resource", hash))
-                .build());
+                .addAttributes(Attributes.of(RESOURCE_HASH, hash))
+                .build();
     }
 
     private static String encode(Message message) {

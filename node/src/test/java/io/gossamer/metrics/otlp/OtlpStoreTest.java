@@ -28,11 +28,15 @@ import io.opentelemetry.proto.metrics.v1.HistogramDataPoint;
 import io.opentelemetry.proto.metrics.v1.Metric;
 import io.opentelemetry.proto.metrics.v1.NumberDataPoint;
 import io.opentelemetry.proto.metrics.v1.SummaryDataPoint;
+import io.opentelemetry.proto.resource.v1.Resource;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -41,6 +45,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The trace store, in which earlier releases kept metrics, is the reference. */
 @Tag("slow")
@@ -287,6 +293,97 @@ class OtlpStoreTest {
                         .setTimeUnixNano(nanos)
                         .setAsDouble(value)
                         .build());
+    }
+
+    /** A gauge of a resource with these further attributes, such as {@code a=1 b=2}. */
+    private static MetricSample gauge(String attributes, int seconds, double value) {
+        Resource.Builder resource = Origin.of("shop").resource().toBuilder();
+        for (String attribute : attributes.split(" ", -1)) {
+            String[] pair = attribute.split("=", 2);
+            resource.addAttributes(Attributes.of(pair[0], pair[1]));
+        }
+        MetricSample plain = gauge("shop", "depth", ZERO + seconds * SECOND, value);
+        return new MetricSample(
+                new Origin(resource.build(), "", InstrumentationScope.getDefaultInstance(), ""),
+                plain.metric(),
+                plain.point());
+    }
+
+    /** The values of the series with this name that PromQL sees. */
+    private Map<Labels, List<Double>> visible(String name) throws StorageException {
+        Map<Labels, List<Double>> found = new HashMap<>();
+        metrics.series.open().select(List.of(), 0, Long.MAX_VALUE, (pairs, points) -> {
+            if (Labels.wrap(pairs).metricName().equals(name)) {
+                found.put(
+                        Labels.wrap(pairs),
+                        Arrays.stream(points.values(), 0, points.size()).boxed().toList());
+            }
+        });
+        return found;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "deployment.environment.name=prod, deployment.environment.name=test, n1",
+        "host.name=h tenant=a, host.name=h tenant=b, h",
+        "process.pid=1 container.id=a, process.pid=1 container.id=b, n1:1",
+        "service.instance.id=i deployment.environment=prod, service.instance.id=i deployment.environment=test, i",
+        "service.instance.id=i process.pid=1, service.instance.id=i process.pid=2, i"
+    })
+    void resourcesWithOneJobAndInstanceKeepTheirOwnSeries(String first, String second, String instance)
+            throws Exception {
+        metrics.append(List.of(gauge(first, 0, 1), gauge(second, 0, 10)));
+        metrics.append(List.of(gauge(second, 10, 20), gauge(first, 10, 2)));
+        restart();
+        metrics.append(List.of(gauge(second, 20, 30)));
+        metrics.append(List.of(gauge(first, 20, 3)));
+        MetricSample repeated = gauge(second, 20, 30);
+        Map<MetricSample, MetricOutcome> outcomes = new HashMap<>();
+        metrics.store.append(List.of(repeated), 100, outcomes::put);
+        assertThat(outcomes).isEqualTo(Map.of(repeated, DUPLICATE));
+
+        Labels plain = Labels.of("__name__", "depth_milliseconds", "instance", instance, "job", "shop");
+        List<String> marks = visible("target_info").keySet().stream()
+                .map(info -> info.get("gossamer_resource"))
+                .sorted()
+                .toList();
+        assertThat(visible("depth_milliseconds"))
+                .hasSize(2)
+                .containsEntry(plain, List.of(1.0, 2.0, 3.0))
+                .containsEntry(plain.with("gossamer_resource", marks.getLast()), List.of(10.0, 20.0, 30.0));
+        assertThat(dump(metrics.store.reader(0).orElseThrow()))
+                .as("two streams with one point for the minute")
+                .hasSize(4)
+                .noneMatch(line -> line.contains("gossamer.resource"));
+    }
+
+    @Test
+    void anInstanceKeepsItsSeriesWhenItRestartsAndLeavesItWhenAnotherProcessHasTakenIt() throws Exception {
+        metrics.append(List.of(gauge("service.instance.id=i process.pid=1", 0, 1)));
+        metrics.append(List.of(gauge("service.instance.id=i process.pid=2", 10, 2)));
+        restart();
+        metrics.append(List.of(gauge("service.instance.id=i process.pid=3", 20, 3)));
+        assertThat(visible("depth_milliseconds").values()).containsExactly(List.of(1.0, 2.0, 3.0));
+
+        metrics.append(List.of(gauge("service.instance.id=i process.pid=2", 20, 4)));
+        assertThat(visible("depth_milliseconds").values())
+                .containsExactlyInAnyOrder(List.of(1.0, 2.0, 3.0), List.of(4.0));
+    }
+
+    @Test
+    void aRepeatedMigrationAddsNothingAfterResourcesWereSeparated() throws Exception {
+        OldMetrics.of(reference).append(gauge("tenant=a", 0, 1));
+        OldMetrics.of(reference).append(gauge("tenant=b", 1, 10));
+        metrics.store.migrate(reference, () -> true);
+        metrics.append(List.of(gauge("tenant=a", 100, 2), gauge("tenant=b", 100, 20)));
+        List<String> before = dump(metrics.store.reader(0).orElseThrow());
+
+        restart();
+        metrics.store.migrate(reference, () -> true);
+
+        assertThat(dump(metrics.store.reader(0).orElseThrow())).isEqualTo(before);
+        assertThat(visible("depth_milliseconds").values())
+                .containsExactlyInAnyOrder(List.of(1.0, 10.0, 2.0), List.of(20.0));
     }
 
     @Test
