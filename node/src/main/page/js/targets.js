@@ -1,14 +1,14 @@
 // @ts-check
 // The Targets view: every probed service, and one target with its results per node and its history.
 import { html } from "./ui.js";
-import { useGet } from "./api.js";
+import { url, useGet } from "./api.js";
 import { alerts } from "./live.js";
 import { nowMillis } from "./node-clock.js";
 import { href, nodeTo } from "./route.js";
 import { Card, Empty, Facts, Filter, Heading, Refusal, Table, Tag, Unreached, number, optional, wrapping } from "./parts.js";
 import { RemoveTarget, TargetButton } from "./target-form.js";
 import { TargetHistory, Uptime, UptimeBars, useUptime } from "./target-history.js";
-import { rangeOf } from "./time-range.js";
+import { rangeOf, sinceUntil } from "./time-range.js";
 import { ago, clock, count, duration, span } from "./words.js";
 
 /**
@@ -141,6 +141,7 @@ function TargetDetail({ target, query, range, reload }) {
     html`<${Status} name=${one.reach} />${one.selfImpaired && " (host overloaded)"}`, one.since && clock(one.since), timeText(responseTime(one)),
     ...phases.map(([phase]) => timeText(one.reach === "answers" ? one.phaseSeconds[phase] : undefined)), one.error || one.note] }));
   return html`<${Heading} title=${target.name} note=${target.url !== target.name && html`<span class="wrap">${target.url}</span>`}>
+      ${!/[=,]/.test(target.name) && html`<a class="button" href=${url("report", { ...sinceUntil(range), to: target.name })} target="_blank" rel="noopener">Report</a>`}
       <${TargetButton} target=${target} onChange=${reload} /><${RemoveTarget} target=${target} /><//>
     <section class=${"card stack banner is-" + state.tone} id="target-state">
       <div class="bar apart"><h2><${Status} name=${target.verdict} /> ${since && html`${state === DOWN ? "Down" : "Failing"} since ${clock(since)} <span class="soft">(${ago(since)})</span>`}</h2>

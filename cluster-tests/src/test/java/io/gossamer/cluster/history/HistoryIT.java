@@ -216,7 +216,7 @@ class HistoryIT {
                 .containsPattern("n3 is down\\s+6 ?h")
                 .doesNotContain("[U+");
         assertThat(http(n1).get("/api/v1/report?since=2020-01-01&until=2020-02-01"))
-                .contains("No links were measured")
+                .contains("No links or targets were measured")
                 .doesNotContain(">100%<");
     }
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         name = "report",
         description = {
             "Write an availability report as HTML or PDF.",
-            "Covers the last 30 days by default.",
+            "Covers the last 30 days by default. --to TARGET makes it a report about that site.",
             "",
             "Example: gossamer report --since 30d --out network.pdf"
         })

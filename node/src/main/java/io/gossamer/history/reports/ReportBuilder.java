@@ -23,6 +23,7 @@ import io.gossamer.proto.ReportLine;
 import io.gossamer.proto.ReportRequest;
 import io.gossamer.proto.SeriesEnd;
 import io.gossamer.proto.SeriesSums;
+import io.gossamer.proto.SiteReport;
 import io.gossamer.proto.SumSeriesRequest;
 import io.gossamer.text.Escape;
 import java.time.Duration;
@@ -45,8 +46,6 @@ public final class ReportBuilder {
     private static final int ZONES_MAX = 8;
     private static final int ROWS_MAX = 64;
     private static final int INCIDENTS_MAX = 50;
-    /** Absorbs floating-point error, so that exactly 99.9% meets an objective of 99.9%. */
-    private static final double TOLERANCE = 1e-12;
 
     private final ArchiveNodes nodes;
     private final ReportsConfig config;
@@ -71,7 +70,7 @@ public final class ReportBuilder {
         if (request.getTitle().length() > TITLE_MAX) {
             throw new IllegalArgumentException("a title has at most " + TITLE_MAX + " characters");
         }
-        report.setTitle(request.getTitle().isBlank() ? "Network report" : Escape.line(request.getTitle()))
+        report.setTitle(Escape.line(request.getTitle()))
                 .setScope(
                         from.isAll() && to.isAll()
                                 ? "whole mesh"
@@ -104,8 +103,23 @@ public final class ReportBuilder {
                 .setNodes(now.overall.sources())
                 .addAllSteps(now.overall.steps(true))
                 .addAllUnreached(scan.unreached());
-        report.addObjectives(report.getOverall());
+        if (now.overall.links() == 0 && !now.targets.isEmpty()) {
+            addSites(now, before);
+        } else {
+            report.addObjectives(report.getOverall());
+        }
+        if (report.getTitle().isBlank()) {
+            report.setTitle(
+                    report.hasSites()
+                            ? "Availability of "
+                                    + report.getSites().getOverall().getName()
+                            : "Network report");
+        }
+        boolean onlySites = report.getSites().getSelected();
         for (int i = now.targets.isEmpty() ? 1 : 0; i < objectives.size(); i++) {
+            if (onlySites && now.objectiveGroups.get(i).links() == 0) {
+                continue;
+            }
             report.addObjectives(line(
                     objectives.get(i).name(),
                     now.objectiveGroups.get(i),
@@ -125,6 +139,9 @@ public final class ReportBuilder {
         }
         report.addNotes("An objective is “incomplete” if it was reached but less than "
                 + Figures.objective(config.minCoverage()) + " of the period was measured.");
+        if (onlySites) {
+            return report.build();
+        }
         if (!from.isAll() || !to.isAll()) {
             report.addNotes("Incidents and services are those of the whole mesh.");
         }
@@ -183,37 +200,68 @@ public final class ReportBuilder {
     }
 
     private ReportLine.Builder judged(String name, PeriodFigures figures, double objective) {
-        String result;
-        if (!figures.hasAvailabilityRatio()) {
-            result = "no data";
-        } else if (figures.getAvailabilityRatio() < objective - TOLERANCE) {
-            result = "missed";
-        } else {
-            result = figures.getCoverageRatio() < config.minCoverage() - TOLERANCE ? "incomplete" : "met";
-        }
         return ReportLine.newBuilder()
                 .setName(name)
                 .setCurrent(figures)
                 .setObjectiveRatio(objective)
-                .setResult(result);
+                .setResult(config.result(figures, objective));
+    }
+
+    /** Makes this a report about sites. */
+    private void addSites(PeriodTotals now, PeriodTotals before) {
+        SeriesGroup all = new SeriesGroup(range, report.getStepMillis(), true);
+        scan(range).run(all::add);
+        MeshTimeline timeline = new MeshTimeline(nodes);
+        SiteIncidents incidents = new SiteIncidents(timeline, range, now.targets.keySet());
+        SiteIncidents earlier = new SiteIncidents(timeline, range.previous(), before.targets.keySet());
+        String name = now.targets.size() == 1 ? now.targets.keySet().iterator().next() : now.targets.size() + " sites";
+        SiteReport.Builder sites = report.getSitesBuilder()
+                .setOverall(line(
+                        name, now.objectiveGroups.getFirst(), before.objectiveGroups.getFirst(), config.availability()))
+                .addAllSteps(all.steps(true))
+                .setOutageCount(incidents.outages().size())
+                .setPreviousOutageCount(earlier.outages().size())
+                .setSelected(!to.isAll());
+        for (PastIncident outage : longest(incidents.outages()::forEach)) {
+            PastIncident lead = masked(incidents.leadOf(outage));
+            sites.addOutages(outage.toBuilder()
+                    .setHeadline(lead.getHeadline().isEmpty() ? lead.getSummary() : lead.getHeadline()));
+        }
+        if (sites.getSelected()) {
+            report.addAllIncidents(longest(incidents.leads()::forEach))
+                    .setIncidentCount(incidents.leads().size())
+                    .setPreviousIncidentCount(earlier.leads().size());
+        }
     }
 
     private void addIncidents() {
+        report.addAllIncidents(longest(visitor -> forEachIncident(range, incident -> {
+            report.setIncidentCount(report.getIncidentCount() + 1);
+            visitor.accept(incident);
+        })));
+        forEachIncident(
+                range.previous(), incident -> report.setPreviousIncidentCount(report.getPreviousIncidentCount() + 1));
+    }
+
+    /** The longest of the alerts that the source visits, masked and in order of time. */
+    private List<PastIncident> longest(Consumer<Consumer<PastIncident>> source) {
         PriorityQueue<PastIncident> longest = new PriorityQueue<>(
                 Comparator.comparingLong((PastIncident incident) -> Figures.seconds(incident, report.getEnd())));
-        forEachIncident(range, incident -> {
-            report.setIncidentCount(report.getIncidentCount() + 1);
-            UnaryOperator<String> quotations = Quotations.rewriter(incident, PersonalData::maskQuotation);
-            longest.add(AlertTexts.rewrite(incident, text -> PersonalData.mask(quotations.apply(text))));
+        source.accept(incident -> {
+            longest.add(incident);
             if (longest.size() > INCIDENTS_MAX) {
                 longest.remove();
             }
         });
-        report.addAllIncidents(longest.stream()
+        return longest.stream()
+                .map(ReportBuilder::masked)
                 .sorted(Comparator.comparing(Figures::start, Timestamps.comparator()))
-                .toList());
-        forEachIncident(
-                range.previous(), incident -> report.setPreviousIncidentCount(report.getPreviousIncidentCount() + 1));
+                .toList();
+    }
+
+    private static PastIncident masked(PastIncident incident) {
+        UnaryOperator<String> quotations = Quotations.rewriter(incident, PersonalData::maskQuotation);
+        return AlertTexts.rewrite(incident, text -> PersonalData.mask(quotations.apply(text)));
     }
 
     /** Passes the alerts that lead an incident. One that is inhibited, or whose cause has fired, is a symptom of another. */

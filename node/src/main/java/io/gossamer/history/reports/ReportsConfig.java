@@ -8,6 +8,7 @@ import io.gossamer.config.value.Quantity;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.history.series.EndSelector;
+import io.gossamer.proto.PeriodFigures;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,9 @@ public record ReportsConfig(
     /** A report that is mailed after each period. */
     public record Schedule(
             String name, ReportPeriod every, String receiver, String format, EndSelector from, EndSelector to) {}
+
+    /** Absorbs floating-point error, so that exactly 99.9% meets an objective of 99.9%. */
+    private static final double TOLERANCE = 1e-12;
 
     private static final ValueType<EndSelector> SELECTOR = Scalars.of(
             "a selector such as zone=eu or tag=role=db",
@@ -116,6 +120,17 @@ public record ReportsConfig(
                         List.copyOf(schedules.values()),
                         values.get(FONTS));
             });
+
+    /** Whether figures reach an objective: met, missed, incomplete or no data. */
+    public String result(PeriodFigures figures, double objective) {
+        if (!figures.hasAvailabilityRatio()) {
+            return "no data";
+        }
+        if (figures.getAvailabilityRatio() < objective - TOLERANCE) {
+            return "missed";
+        }
+        return figures.getCoverageRatio() < minCoverage - TOLERANCE ? "incomplete" : "met";
+    }
 
     /** Registers the section. */
     public static final class Provider implements ConfigSection.Provider {

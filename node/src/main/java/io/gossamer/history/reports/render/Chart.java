@@ -34,7 +34,7 @@ final class Chart {
 
     Chart(String title, NetworkReport report, Series... series) {
         this.title = title;
-        List<PeriodFigures> steps = report.getStepsList();
+        List<PeriodFigures> steps = report.hasSites() ? report.getSites().getStepsList() : report.getStepsList();
         double top = roundUp(Stream.of(series)
                 .flatMapToDouble(each -> steps.stream().mapToDouble(each.value))
                 .max()

@@ -63,6 +63,12 @@ public final class Figures {
                 Locale.ROOT, seconds < 0.01 ? "%.2f ms" : seconds < 0.1 ? "%.1f ms" : "%,.0f ms", seconds * 1000);
     }
 
+    /** The time without service in a period of this length. Of several targets, it is the mean. */
+    public static String downtime(PeriodFigures figures, double periodSeconds) {
+        double seconds = (1 - figures.getAvailabilityRatio()) * figures.getCoverageRatio() * periodSeconds;
+        return figures.hasAvailabilityRatio() ? duration(seconds > 0 ? Math.max(1, seconds) : 0) : NO_DATA;
+    }
+
     /** The two largest units of a duration. */
     public static String duration(double seconds) {
         long whole = Math.round(seconds);
@@ -100,7 +106,7 @@ public final class Figures {
         return incident.hasOnset() ? incident.getOnset() : incident.getFiringAt();
     }
 
-    static String count(long count, String noun) {
+    public static String count(long count, String noun) {
         return String.format(Locale.ROOT, "%,d %s%s", count, noun, count == 1 ? "" : "s");
     }
 

@@ -9,6 +9,7 @@ import io.gossamer.proto.NetworkReport;
 import io.gossamer.proto.PeriodFigures;
 import io.gossamer.proto.ReportLine;
 import io.gossamer.proto.ServiceObjective;
+import io.gossamer.proto.SiteReport;
 import io.gossamer.text.Escape;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,16 +31,26 @@ public final class ReportLayout {
 
     /** The result in two or three sentences. */
     public static String summary(NetworkReport report) {
-        PeriodFigures now = report.getOverall().getCurrent();
-        String links = now.hasAvailabilityRatio()
-                ? "Links were available " + Figures.availability(now) + " of the measured time, and measurements cover "
-                        + Figures.coverage(now) + " of the period."
-                : "No links were measured in this period.";
+        PeriodFigures now = overall(report).getCurrent();
+        String lead = now.hasAvailabilityRatio()
+                ? (report.hasSites() ? overall(report).getName() : "Links")
+                        + (report.hasSites() && report.getTargetsCount() == 1 ? " was" : " were")
+                        + " available " + Figures.availability(now) + " of the measured time"
+                        + (report.hasSites()
+                                ? ", with " + Figures.count(report.getSites().getOutageCount(), "outage")
+                                : "")
+                        + ". Measurements cover " + Figures.coverage(now) + " of the period."
+                : "No links or targets were measured in this period.";
         long met = results(report, "met");
         long missed = results(report, "missed");
         long open = report.getObjectivesCount() + report.getServiceObjectivesCount() - met - missed;
-        return links + " Objectives: " + met + " met, " + missed + " missed"
+        return lead + " Objectives: " + met + " met, " + missed + " missed"
                 + (open == 0 ? "." : ", " + open + " without enough data.");
+    }
+
+    /** The figures that lead the report. */
+    private static ReportLine overall(NetworkReport report) {
+        return report.hasSites() ? report.getSites().getOverall() : report.getOverall();
     }
 
     private static long results(NetworkReport report, String result) {
@@ -54,13 +65,10 @@ public final class ReportLayout {
         List<Block> blocks = new ArrayList<>();
         blocks.add(new Block.Title(
                 report.getTitle(),
-                String.join(
-                        " · ",
-                        period(report),
-                        report.getScope(),
-                        report.getNodes() == 0
-                                ? "no links"
-                                : Figures.count(report.getNodes(), "node") + ", "
+                period(report) + " · " + report.getScope()
+                        + (report.getNodes() == 0
+                                ? ""
+                                : " · " + Figures.count(report.getNodes(), "node") + ", "
                                         + Figures.count(report.getOverall().getLinks(), "link"))));
         blocks.add(new Block.Notice(summary(report), Ink.TEXT));
         if (report.getUnreachedCount() > 0) {
@@ -75,14 +83,17 @@ public final class ReportLayout {
                             + ". Partial copies on other nodes were used where they exist.",
                     Ink.WARNING));
         }
-        blocks.addAll(List.of(
-                tiles(report),
-                objectives(report),
-                charts(report),
-                zonePairs(report),
-                worstLinks(report),
-                targets(report),
-                services(report)));
+        blocks.add(tiles(report));
+        blocks.addAll(
+                report.hasSites()
+                        ? List.of(outages(report), charts(report), objectives(report))
+                        : List.of(objectives(report), charts(report), zonePairs(report), worstLinks(report)));
+        if (!report.hasSites() || report.getTargetsCount() > 1) {
+            blocks.add(targets(report));
+        }
+        if (!report.getSites().getSelected()) {
+            blocks.add(services(report));
+        }
         if (report.getServiceObjectivesCount() > 0) {
             blocks.add(serviceObjectives(report));
         }
@@ -92,7 +103,10 @@ public final class ReportLayout {
         }
         blocks.add(new Section(
                 "How to read this report",
-                "Availability is the share of measured time in which a link or target was not down; a degraded link counts as available. Time without measurements counts neither as up nor as down and lowers coverage instead. A link is one direction between two nodes. RTT is round-trip time. “Previous” is the period of the same length just before this one. "
+                (report.hasSites()
+                                ? "Availability is the share of measured time in which a site answered. It and the downtime are averaged over the sites and the nodes that probe them. "
+                                : "Availability is the share of measured time in which a link or target was not down; a degraded link counts as available. A link is one direction between two nodes. RTT is round-trip time. ")
+                        + "Time without measurements counts neither as up nor as down and lowers coverage instead. “Previous” is the period of the same length just before this one. "
                         + String.join(" ", report.getNotesList()),
                 List.of(),
                 List.of()));
@@ -100,17 +114,29 @@ public final class ReportLayout {
     }
 
     private static Block tiles(NetworkReport report) {
-        ReportLine all = report.getOverall();
+        ReportLine all = overall(report);
         boolean hasPrevious = all.getPrevious().hasAvailabilityRatio() || report.getPreviousIncidentCount() > 0;
+        Tile incidents = tile("Incidents", report.getIncidentCount(), report.getPreviousIncidentCount(), hasPrevious);
+        if (report.hasSites()) {
+            SiteReport sites = report.getSites();
+            long seconds = report.getEnd().getSeconds() - report.getStart().getSeconds();
+            return new Block.Tiles(List.of(
+                    tile("Availability", all, Figures::availability, ink(all)),
+                    tile("Downtime", all, figures -> Figures.downtime(figures, (double) seconds), Ink.TEXT),
+                    tile("Outages", sites.getOutageCount(), sites.getPreviousOutageCount(), hasPrevious),
+                    incidents,
+                    tile("Response p50", all, Figures::median, Ink.TEXT)));
+        }
         return new Block.Tiles(List.of(
                 tile("Availability", all, Figures::availability, ink(all)),
                 tile("Coverage", all, Figures::coverage, Ink.TEXT),
                 tile("Median RTT", all, Figures::median, Ink.TEXT),
                 tile("Packet loss", all, Figures::loss, Ink.TEXT),
-                new Tile(
-                        "Incidents",
-                        plain(String.valueOf(report.getIncidentCount())),
-                        "Previous: " + (hasPrevious ? report.getPreviousIncidentCount() : Figures.NO_DATA))));
+                incidents));
+    }
+
+    private static Tile tile(String label, int count, int previous, boolean hasPrevious) {
+        return new Tile(label, plain(String.valueOf(count)), "Previous: " + (hasPrevious ? previous : Figures.NO_DATA));
     }
 
     private static Tile tile(String label, ReportLine line, Function<PeriodFigures, String> format, Ink ink) {
@@ -121,7 +147,7 @@ public final class ReportLayout {
     private static Block charts(NetworkReport report) {
         return new Block.Charts(
                 "Over time",
-                "All links. Each column is " + Figures.duration(report.getStepMillis() / 1e3)
+                overall(report).getName() + ". Each column is " + Figures.duration(report.getStepMillis() / 1e3)
                         + "; grey bands have no data.",
                 List.of(
                         new Chart(
@@ -133,10 +159,13 @@ public final class ReportLayout {
                                                 ? 100 * (1 - step.getAvailabilityRatio())
                                                 : 0)),
                         new Chart(
-                                "Packet loss (%)",
-                                report, new Chart.Series(Ink.WARNING, step -> 100 * step.getLossRatio())),
+                                report.hasSites() ? "Failed probes (%)" : "Packet loss (%)",
+                                report,
+                                new Chart.Series(Ink.WARNING, step -> 100 * step.getLossRatio())),
                         new Chart(
-                                "RTT (ms): median dark, 99th percentile light",
+                                report.hasSites()
+                                        ? "Median response (ms)"
+                                        : "RTT (ms): median dark, 99th percentile light",
                                 report,
                                 new Chart.Series(Ink.ACCENT_LIGHT, step -> 1000 * step.getRttP99Seconds()),
                                 new Chart.Series(Ink.ACCENT, step -> 1000 * step.getRttP50Seconds())),
@@ -259,13 +288,35 @@ public final class ReportLayout {
                         new Cell(objective.getResult(), ink(objective.getResult()))));
     }
 
+    private static String longest(int listed, int all) {
+        return listed < all ? "The " + listed + " longest of " + all + "." : "";
+    }
+
+    private static Block outages(NetworkReport report) {
+        SiteReport sites = report.getSites();
+        return section(
+                "Outages",
+                ("An outage lasts from the moment when most nodes got no answer until its alert was resolved. "
+                                + longest(sites.getOutagesCount(), sites.getOutageCount()))
+                        .strip(),
+                "No outages were recorded.",
+                sites.getOutagesList(),
+                List.of(
+                        new Header("Start (UTC)", 1.7f, false),
+                        new Header("Duration", 1.2f, false),
+                        new Header("Site", 1.6f, false),
+                        new Header("Cause", 5, false)),
+                outage -> List.of(
+                        plain(Figures.time(Figures.start(outage), TIME)),
+                        plain(Figures.duration(outage, report.getEnd())),
+                        plain(outage.getSubject()),
+                        plain(outage.getHeadline() + (outage.getSilenced() ? " (silenced)" : ""))));
+    }
+
     private static Block incidents(NetworkReport report) {
-        String caption = report.getIncidentsCount() < report.getIncidentCount()
-                ? "The " + report.getIncidentsCount() + " longest of " + report.getIncidentCount() + "."
-                : "";
         return section(
                 "Incidents",
-                caption,
+                longest(report.getIncidentsCount(), report.getIncidentCount()),
                 "No incidents were recorded.",
                 report.getIncidentsList(),
                 List.of(
