@@ -387,6 +387,18 @@ reports:
   # TrueType files for scripts that the bundled PDF font lacks.
   # fonts: []                           # a list, each a path
 
+status_page:
+  # Where this host serves the public status page, such as 127.0.0.1:7480. Unset: it serves none.
+  # listen:                             # HOST or HOST:PORT (IPv6: [ADDRESS]:PORT)
+  # The heading of the page.
+  # title: Status                       # a name of up to 100 characters
+  # The time zone of the page's days.
+  # time_zone: UTC                      # a time zone such as Europe/Berlin
+  # The targets that the page shows, each under a public name.
+  # sites: []                           # a list, each a mapping of {name, target}
+  # Plain text that is shown above the sites.
+  # note:                               # text of at most 2000 characters
+
 scale:
   # Largest mesh without relays and compact summaries. Use the same value on every node.
   # direct_max: 128                     # a whole number from 4 to 1000

@@ -35,6 +35,8 @@ public final class SharedSections {
 
     static {
         KEYS.put("oidc", List.of("api.oidc"));
+        KEYS.put("status_page", List.of("status_page.title", "status_page.time_zone", "status_page.sites"));
+        KEYS.put("status_note", List.of("status_page.note"));
         KEYS.put("remote_write", List.of("metrics.remote_write"));
         KEYS.put("rule_groups", List.of(RuleFiles.KEY));
         KEYS.put("objectives", List.of(RuleFiles.OBJECTIVES_KEY));

@@ -48,7 +48,9 @@ import io.gossamer.history.HistoryStore;
 import io.gossamer.history.changes.ChangesModule;
 import io.gossamer.history.hosts.HostsModule;
 import io.gossamer.history.reports.ReportsModule;
+import io.gossamer.history.reports.StatusPageConfig;
 import io.gossamer.history.reports.TraceSource;
+import io.gossamer.history.reports.statuspage.StatusPageModule;
 import io.gossamer.host.alerts.HostAlertsModule;
 import io.gossamer.host.jobs.JobsModule;
 import io.gossamer.host.watch.HostWatchModule;
@@ -266,14 +268,18 @@ final class Modules implements AutoCloseable {
                         logQuery.shard(),
                         telemetry::store,
                         traceQuery.queries().memory())));
-        add(new ReportsModule(
+        ReportsModule reports = add(new ReportsModule(
                 context,
                 membership,
                 replication,
                 history,
+                targets,
                 new TraceSource(telemetry::store, traceQuery.queries()::serviceStats),
                 rules::budgets,
                 alerting.mailer()));
+        config.section(StatusPageConfig.SECTION)
+                .listen()
+                .ifPresent(listen -> add(new StatusPageModule(context, listen, reports.statusPage())));
         add(new SpanSeriesModule(context, telemetry, traceQuery));
         add(new MonitoringModule(context, membership, replication, links, targets, telemetry, logged.all()));
 

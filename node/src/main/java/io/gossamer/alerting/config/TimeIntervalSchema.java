@@ -4,12 +4,10 @@ import io.gossamer.alerting.route.TimeInterval;
 import io.gossamer.alerting.route.TimeInterval.Range;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigValues;
-import io.gossamer.config.value.Nearest;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
 import io.gossamer.config.value.ValueType.WrongValueException;
-import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Month;
 import java.time.ZoneId;
@@ -36,11 +34,7 @@ final class TimeIntervalSchema {
             ranges("months", "may:august", text -> named(text, Month.values()), true);
     private static final ConfigKey<List<Range>> YEARS =
             ranges("years", "2030:2032", text -> number(text, 1970, 9999), false);
-    private static final ConfigKey<ZoneId> LOCATION = ConfigKey.field(
-            "location",
-            Scalars.of(
-                    "a time zone such as Europe/Berlin", TimeIntervalSchema::zone, zone -> Scalars.quote(zone.getId())),
-            "UTC");
+    private static final ConfigKey<ZoneId> LOCATION = ConfigKey.field("location", Scalars.timeZone(), "UTC");
     private static final ConfigKey<String> NAME = ConfigKey.field("name", Scalars.line());
     private static final ConfigKey<List<ConfigValues>> INTERVALS = ConfigKey.field(
             "time_intervals", Plurals.list(ConfigValues.mapping(TIMES, WEEKDAYS, DAYS, MONTHS, YEARS, LOCATION)));
@@ -117,14 +111,5 @@ final class TimeIntervalSchema {
             throw new IllegalArgumentException("'" + text + "' is not valid here");
         }
         return value;
-    }
-
-    private static ZoneId zone(String text) {
-        try {
-            return ZoneId.of(text);
-        } catch (DateTimeException unknown) {
-            throw new IllegalArgumentException(
-                    "unknown time zone '" + text + "'" + Nearest.hint(text, ZoneId.getAvailableZoneIds()), unknown);
-        }
     }
 }

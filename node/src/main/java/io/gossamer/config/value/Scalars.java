@@ -6,6 +6,8 @@ import io.gossamer.model.Zone;
 import io.gossamer.text.Url;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -110,6 +112,19 @@ public final class Scalars {
 
     public static ValueType<Zone> zone() {
         return of("region/site/rack, one to three levels, or empty", Zone::new, zone -> quote(zone.path()));
+    }
+
+    public static ValueType<ZoneId> timeZone() {
+        return of("a time zone such as Europe/Berlin", Scalars::zoneId, zone -> quote(zone.getId()));
+    }
+
+    private static ZoneId zoneId(String text) {
+        try {
+            return ZoneId.of(text);
+        } catch (DateTimeException unknown) {
+            throw new IllegalArgumentException(
+                    "unknown time zone '" + text + "'" + Nearest.hint(text, ZoneId.getAvailableZoneIds()), unknown);
+        }
     }
 
     public static ValueType<Optional<String>> host() {

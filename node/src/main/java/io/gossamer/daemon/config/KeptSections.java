@@ -15,7 +15,7 @@ import java.util.List;
  */
 final class KeptSections {
     /** The format of the records that this release writes. */
-    static final int FORMAT = 2;
+    static final int FORMAT = 3;
 
     /** The last result, because the current version is asked for at every change of the replicated state. */
     private MeshConfigState lastHistory = MeshConfigState.getDefaultInstance();

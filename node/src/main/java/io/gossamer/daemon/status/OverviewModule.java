@@ -20,6 +20,7 @@ import io.gossamer.proto.LinkStatus;
 import io.gossamer.proto.OverviewReply;
 import io.gossamer.proto.OverviewsGrpc;
 import io.gossamer.proto.StatusReply;
+import io.gossamer.proto.TargetsRequest;
 import io.gossamer.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -77,7 +78,8 @@ public final class OverviewModule implements NodeModule {
                 .async(
                         OverviewsGrpc.getTargetOverviewMethod(),
                         Permission.READ,
-                        (request, caller) -> targets.targets().thenApply(OverviewMapper::targets));
+                        (request, caller) -> targets.targets(TargetsRequest.getDefaultInstance())
+                                .thenApply(OverviewMapper::targets));
         registry.rpcs()
                 .async(
                         OverviewsGrpc.getUpcomingMethod(),

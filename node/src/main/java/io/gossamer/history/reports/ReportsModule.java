@@ -9,14 +9,17 @@ import io.gossamer.core.module.NodeContext;
 import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.core.os.Niceness;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.WorkerPool;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.HistoryModule;
 import io.gossamer.history.reports.export.Exporter;
 import io.gossamer.history.reports.export.FileSink;
+import io.gossamer.history.reports.statuspage.StatusPageSource;
 import io.gossamer.history.timeline.MeshTimeline;
 import io.gossamer.model.RaftView;
+import io.gossamer.network.targets.TargetsModule;
 import io.gossamer.notify.Mailer;
 import io.gossamer.proto.Event;
 import io.gossamer.proto.HistorySumsGrpc;
@@ -28,13 +31,14 @@ import io.gossamer.proto.ServiceObjectivesRequest;
 import io.gossamer.proto.TableExportRequest;
 import io.gossamer.proto.TimelineEntry;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
-/** Serves reports and exports, and mails scheduled reports. Has no thread while it is unused. */
+/** Serves reports, exports and the status page as files, and mails scheduled reports. Has no thread while it is unused. */
 public final class ReportsModule implements NodeModule {
     private static final Duration SCHEDULE_CHECK = Duration.ofSeconds(10);
     private static final Duration LEADER_HEAD_START = Duration.ofMinutes(15);
@@ -44,6 +48,7 @@ public final class ReportsModule implements NodeModule {
     private final MembershipModule membership;
     private final ReplicationModule replication;
     private final HistoryModule history;
+    private final TargetsModule targets;
     private final TraceSource traces;
     private final Function<ServiceObjectivesRequest, List<ServiceObjective>> budgets;
     private final ReportMailer mailer;
@@ -55,6 +60,7 @@ public final class ReportsModule implements NodeModule {
             MembershipModule membership,
             ReplicationModule replication,
             HistoryModule history,
+            TargetsModule targets,
             TraceSource traces,
             Function<ServiceObjectivesRequest, List<ServiceObjective>> budgets,
             Mailer mail) {
@@ -62,6 +68,7 @@ public final class ReportsModule implements NodeModule {
         this.membership = membership;
         this.replication = replication;
         this.history = history;
+        this.targets = targets;
         this.traces = traces;
         this.budgets = budgets;
         this.mailer = new ReportMailer(new MailEnvironment(), mail);
@@ -73,6 +80,7 @@ public final class ReportsModule implements NodeModule {
         FileEndpoints files = new FileEndpoints(registry, context.apiTally());
         files.addRpc(ReportsGrpc.getReportMethod(), this::writeReport);
         files.addRpc(ReportsGrpc.getExportTableMethod(), this::writeExport);
+        files.addRpc(ReportsGrpc.getStatusPageMethod(), (request, sink) -> writeStatusPage(sink));
         files.addRoute(
                         "/report",
                         call -> QueryParameters.read(ReportRequest.getDefaultInstance(), call.parameters()),
@@ -106,6 +114,21 @@ public final class ReportsModule implements NodeModule {
 
     private void writeExport(TableExportRequest request, FileSink sink) throws IOException {
         new Exporter(history.nodes(), request, context.clock().wallMillis(), sink).run();
+    }
+
+    private void writeStatusPage(FileSink sink) throws IOException {
+        StatusPageSource source = statusPage();
+        List<String> problems = source.problems();
+        if (!problems.isEmpty()) {
+            throw CallFailure.invalid(problems.getFirst(), "");
+        }
+        byte[] page = source.html().getBytes(StandardCharsets.UTF_8);
+        sink.open("index.html", ReportFormat.HTML.contentType, List.of()).write(page);
+    }
+
+    /** A new source, with a cache of its own. */
+    public StatusPageSource statusPage() {
+        return new StatusPageSource(context, replication, targets, history.nodes());
     }
 
     private NetworkReport build(ReportRequest request) {

@@ -167,6 +167,7 @@ public final class MeshScan {
                 sources.stream()
                         .filter(source -> !summed.contains(source.origin.getId()))
                         .toList(),
+                template,
                 fold::add);
     }
 
@@ -175,23 +176,28 @@ public final class MeshScan {
      * #unreached}.
      */
     public boolean run(BiConsumer<SeriesEnd, SeriesSlice> visitor) {
-        return read(sources, visitor);
+        return read(sources, template, visitor);
     }
 
-    private boolean read(List<Source> wanted, BiConsumer<SeriesEnd, SeriesSlice> visitor) {
+    /** The same for other ends than those of the query, without asking again who holds what. */
+    public boolean run(EndSelector to, BiConsumer<SeriesEnd, SeriesSlice> visitor) {
+        return read(sources, template.toBuilder().setTo(to.toString()).build(), visitor);
+    }
+
+    private boolean read(List<Source> wanted, ScanSeriesRequest request, BiConsumer<SeriesEnd, SeriesSlice> visitor) {
         Deque<CompletableFuture<ScanSeriesReply>> firstPages = new ArrayDeque<>();
         Iterator<Source> ahead = wanted.iterator();
         int readAhead = Math.min(READ_AHEAD_MAX, READ_AHEAD + wanted.size() / NODES_PER_READ_AHEAD);
         boolean complete = true;
         for (Source source : wanted) {
             while (ahead.hasNext() && firstPages.size() < readAhead) {
-                firstPages.add(page(ahead.next(), template.toBuilder()));
+                firstPages.add(page(ahead.next(), request.toBuilder()));
             }
             try {
                 CompletableFuture<ScanSeriesReply> next = firstPages.remove();
                 while (next != null) {
                     ScanSeriesReply page = next.join();
-                    next = page.hasNext() ? page(source, template.toBuilder().setCursor(page.getNext())) : null;
+                    next = page.hasNext() ? page(source, request.toBuilder().setCursor(page.getNext())) : null;
                     page.getSlicesList().forEach(slice -> visitor.accept(source.origin, slice));
                 }
             } catch (CompletionException e) {

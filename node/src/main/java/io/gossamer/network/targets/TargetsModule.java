@@ -67,9 +67,9 @@ public final class TargetsModule implements NodeModule {
         return catalog.historyId(name);
     }
 
-    /** All targets, with the results that a voter knows. */
-    public CompletableFuture<TargetsReply> targets() {
-        return service.targets(TargetsRequest.getDefaultInstance());
+    /** Targets, with the results that a voter knows. Throws if the request names one that does not exist. */
+    public CompletableFuture<TargetsReply> targets(TargetsRequest request) {
+        return service.targets(request);
     }
 
     /** Closed windows of the targets that this node probes, as links to their {@link #historyId}. Published on the API loop. */

@@ -85,11 +85,11 @@ class KeptSectionsTest {
     }
 
     @Test
-    void aNodeOfTheLastReleaseLeavesRemoteWriteInPlace() throws Exception {
-        String write = "metrics: {remote_write: [{url: 'https://store.example/write'}]}\n";
-        add(KeptSections.FORMAT, write);
-        add(1, TIMERS, "timers");
+    void aNodeOfTheLastReleaseLeavesTheStatusPageInPlace() throws Exception {
+        String page = "status_page: {sites: [{name: Shop, target: shop}], note: Back at noon}\n";
+        add(KeptSections.FORMAT, page);
+        add(2, TIMERS, "timers");
 
-        assertThat(inForce()).isEqualTo(parse(TIMERS + write).yaml());
+        assertThat(inForce()).isEqualTo(parse(TIMERS + page).yaml());
     }
 }

@@ -1,10 +1,8 @@
 package io.gossamer.history.reports.render;
 
 import io.gossamer.proto.NetworkReport;
-import io.gossamer.text.Escape;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /** Renders a report as one HTML file with inline SVG, no scripts and no external resources. */
 public final class HtmlReport {
@@ -21,31 +19,20 @@ public final class HtmlReport {
             th{background:var(--panel)}.number{text-align:right;white-space:nowrap}
             """;
 
-    private final StringBuilder html = new StringBuilder();
+    private final Markup html;
 
-    private HtmlReport() {}
-
-    public static String render(NetworkReport report) {
-        HtmlReport page = new HtmlReport();
-        page.add(
-                "<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>%s</title><style>",
-                report.getTitle());
-        for (Ink ink : Ink.values()) {
-            page.add(":root{--%1$s:%2$s}.%1$s{color:%2$s}", name(ink), ink.css());
-        }
-        page.html.append(STYLE).append("</style></head><body><main>\n");
-        ReportLayout.blocks(report).forEach(page::block);
-        return page.html.append("</main></body></html>\n").toString();
+    private HtmlReport(String title) {
+        html = new Markup(title);
     }
 
-    /** Appends markup. Text arguments are escaped. */
-    private void add(String markup, Object... arguments) {
-        html.append(String.format(
-                Locale.ROOT,
-                markup,
-                Stream.of(arguments)
-                        .map(argument -> argument instanceof String text ? Escape.html(text) : argument)
-                        .toArray()));
+    public static String render(NetworkReport report) {
+        HtmlReport page = new HtmlReport(report.getTitle());
+        for (Ink ink : Ink.values()) {
+            page.html.add(":root{--%1$s:%2$s}.%1$s{color:%2$s}", name(ink), ink.css());
+        }
+        page.html.raw(STYLE).raw("</style></head><body><main>\n");
+        ReportLayout.blocks(report).forEach(page::block);
+        return page.html.raw("</main></body></html>\n").toString();
     }
 
     private static String name(Ink ink) {
@@ -54,63 +41,63 @@ public final class HtmlReport {
 
     private void block(Block block) {
         if (block instanceof Block.Title title) {
-            add("<header><h1>%s</h1><p class=\"muted\">%s</p></header>", title.text(), title.subtitle());
+            html.add("<header><h1>%s</h1><p class=\"muted\">%s</p></header>", title.text(), title.subtitle());
         } else if (block instanceof Block.Notice notice) {
-            add("<p class=\"%s\">%s</p>", name(notice.ink()), notice.text());
+            html.add("<p class=\"%s\">%s</p>", name(notice.ink()), notice.text());
         } else if (block instanceof Block.Tiles tiles) {
-            add("<div class=\"tiles muted\">");
+            html.add("<div class=\"tiles muted\">");
             tiles.tiles()
-                    .forEach(tile -> add(
+                    .forEach(tile -> html.add(
                             "<div>%s<b class=\"%s\">%s</b>%s</div>",
                             tile.label(), name(tile.value().ink()), tile.value().text(), tile.comparison()));
-            add("</div>");
+            html.add("</div>");
         } else if (block instanceof Block.Charts charts) {
-            add("<h2>%s</h2><p class=\"muted\">%s</p><div class=\"charts\">", charts.heading(), charts.caption());
+            html.add("<h2>%s</h2><p class=\"muted\">%s</p><div class=\"charts\">", charts.heading(), charts.caption());
             charts.charts().forEach(this::chart);
-            add("</div>");
+            html.add("</div>");
         } else if (block instanceof Block.Section section) {
             section(section);
         }
-        add("\n");
+        html.add("\n");
     }
 
     private void section(Block.Section section) {
-        add("<h2>%s</h2><p class=\"muted\">%s</p>", section.heading(), section.caption());
+        html.add("<h2>%s</h2><p class=\"muted\">%s</p>", section.heading(), section.caption());
         if (section.rows().isEmpty()) {
             return;
         }
-        add("<div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
+        html.add("<div class=\"scroll\" tabindex=\"0\"><table><thead><tr>");
         double total =
                 section.headers().stream().mapToDouble(Block.Header::width).sum();
         section.headers()
-                .forEach(header -> add(
+                .forEach(header -> html.add(
                         "<th scope=\"col\" class=\"%s\" style=\"width:%.0f%%\">%s</th>",
                         header.numeric() ? "number" : "", 100 * header.width() / total, header.text()));
-        add("</tr></thead><tbody>");
+        html.add("</tr></thead><tbody>");
         for (List<Block.Cell> row : section.rows()) {
-            add("<tr>");
+            html.add("<tr>");
             for (int i = 0; i < row.size(); i++) {
-                add(
+                html.add(
                         "<td class=\"%s%s\">%s</td>",
                         name(row.get(i).ink()),
                         section.headers().get(i).numeric() ? " number" : "",
                         row.get(i).text());
             }
-            add("</tr>\n");
+            html.add("</tr>\n");
         }
-        add("</tbody></table></div>");
+        html.add("</tbody></table></div>");
     }
 
     private void chart(Chart chart) {
-        add(
+        html.add(
                 "<figure><figcaption>%1$s</figcaption><svg role=\"img\" aria-label=\"%1$s\" viewBox=\"0 0 %2$d %3$d\" font-size=\"%4$.1f\">",
                 chart.title, Chart.WIDTH, Chart.HEIGHT, Chart.FONT_SIZE);
-        chart.boxes.forEach(box -> add(
+        chart.boxes.forEach(box -> html.add(
                 "<rect x=\"%.1f\" y=\"%.1f\" width=\"%.1f\" height=\"%.1f\" fill=\"%s\"/>",
                 box.x(), box.y(), box.width(), box.height(), box.ink().css()));
-        chart.labels.forEach(label -> add(
+        chart.labels.forEach(label -> html.add(
                 "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\">%s</text>",
                 label.x(), label.y(), label.centred() ? "middle" : "end", label.text()));
-        add("</svg></figure>\n");
+        html.add("</svg></figure>\n");
     }
 }
