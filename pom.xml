@@ -59,6 +59,7 @@
     <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
+    <vertx.version>5.2.3</vertx.version>
     <palantir-format.version>2.103.0</palantir-format.version>
 
     <!--
@@ -336,6 +337,33 @@
           <exclusion>
             <groupId>com.networknt</groupId>
             <artifactId>json-schema-validator</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <!-- The JDBC drivers of MariaDB and MySQL are under the LGPL and the GPL. These are under Apache-2.0, and run on our Netty. -->
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-pg-client</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-mysql-client</artifactId>
+        <version>${vertx.version}</version>
+      </dependency>
+      <!-- The drivers need no QUIC, DNS, OpenSSL or JSON, and we have the rest of Netty. -->
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>io.netty</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.fasterxml.jackson.core</groupId>
+            <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
       </dependency>

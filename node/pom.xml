@@ -211,6 +211,14 @@
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-pg-client</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-mysql-client</artifactId>
+    </dependency>
     <!-- Only `gossamer mcp` has these on its class path: see layout.xml. -->
     <dependency>
       <groupId>io.modelcontextprotocol.sdk</groupId>

@@ -30,7 +30,7 @@ final class Layers {
             traceql: text core telemetry
             inventory: text config core detect alerting mirror topology
             services: text config core control aggregate detect network alerting topology telemetry
-            host: text config core control aggregate detect network alerting mirror history topology inventory
+            host: text config core control aggregate detect network alerting mirror history topology promql inventory
             metrics: text config core control aggregate detect network notify alerting mirror history promql telemetry inventory
             tracing: text config core network notify mirror history topology telemetry traceql inventory services
             logs: text config core control mirror history topology promql telemetry traceql inventory services
@@ -78,27 +78,19 @@ final class Layers {
     static final List<String> IMPURE_LIBRARIES = names("io.netty io.grpc io.micrometer org.slf4j com.sun.jna");
 
     /** Libraries that are hidden behind an adapter, with the only packages that may use them. */
-    static final Map<String, List<String>> CONFINED_LIBRARIES = Map.of(
-            "org.apache.ratis",
-            names("control.raft"),
-            "org.rocksdb",
-            names("storage"),
-            "com.nimbusds",
-            names("control.security.oidc"),
-            "io.fabric8",
-            names("workloads.kubernetes.api"),
-            "picocli",
-            names("cli"),
-            "io.modelcontextprotocol",
-            names("cli.mcp"),
-            "reactor",
-            names("cli.mcp"),
-            "tools.jackson.databind",
-            names("cli.mcp"),
-            "com.ibm.icu",
-            names("text"),
-            "ch.qos.logback",
-            names("core.logging daemon cli"));
+    static final Map<String, List<String>> CONFINED_LIBRARIES = table("""
+            org.apache.ratis: control.raft
+            org.rocksdb: storage
+            com.nimbusds: control.security.oidc
+            io.fabric8: workloads.kubernetes.api
+            io.vertx: host.databases
+            picocli: cli
+            io.modelcontextprotocol: cli.mcp
+            reactor: cli.mcp
+            tools.jackson.databind: cli.mcp
+            com.ibm.icu: text
+            ch.qos.logback: core.logging daemon cli
+            """);
 
     private Layers() {}
 

@@ -52,6 +52,7 @@ import io.gossamer.history.reports.StatusPageConfig;
 import io.gossamer.history.reports.TraceSource;
 import io.gossamer.history.reports.statuspage.StatusPageModule;
 import io.gossamer.host.alerts.HostAlertsModule;
+import io.gossamer.host.databases.DatabasesModule;
 import io.gossamer.host.jobs.JobsModule;
 import io.gossamer.host.watch.HostWatchModule;
 import io.gossamer.logs.api.LogQueryModule;
@@ -248,6 +249,8 @@ final class Modules implements AutoCloseable {
         JobsModule jobs =
                 add(new JobsModule(context, membership, replication, alerting.detectors(), telemetry::requireSender));
         hostWatch.timers().subscribe(jobs::updateTimers);
+        DatabasesModule databases =
+                add(new DatabasesModule(context, membership, hostWatch, metrics.stored(), metrics::recordOwnMetrics));
 
         TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));
 
@@ -311,6 +314,7 @@ final class Modules implements AutoCloseable {
                 metrics.stored(),
                 links.windows(),
                 changes.log()));
+        topology.sources().add(databases.source());
         serviceAlerts.useCrashes(topology.sources()::crashes);
         serviceAlerts.judgedCalls().subscribe(calls -> topology.sources().calls.add(calls, clock.wallMillis()));
         hostAlerts.completeWith(scanned ->

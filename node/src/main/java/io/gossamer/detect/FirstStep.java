@@ -87,6 +87,12 @@ public final class FirstStep {
             case "error_flood" -> "Read the log of " + subject + ".";
             case "host_disk_full", "host_disk_filling" -> "Free space on " + subject + ".";
             case "host_array_degraded" -> "Replace the failed disk of " + subject + ", and check your backups.";
+            case "database_replica" ->
+                "Read the log of " + subject + " to see why it does not keep up with its primary.";
+            case "database_slot" -> "Check the replica or subscriber that should read this slot of " + subject + ".";
+            case "database_connections" -> "Check the pools of the clients of " + subject + ".";
+            case "database_transaction_ids" ->
+                "Look for an old transaction or replication slot that holds back VACUUM in " + subject + ".";
             case "target_down" -> "Check that " + subject + " is running, and read its logs.";
             case "target_unreachable_from" ->
                 "Check the firewalls, routes and DNS of the hosts that cannot reach " + subject + ".";

@@ -72,6 +72,26 @@ public enum HostRule {
     ERROR_FLOOD("warning", 60, "a followed program keeps logging a new error", Map.of()),
     UNIT_FAILED(
             "warning", 10, "a timer's service, a one-shot service, a mount or another systemd unit failed", Map.of()),
+    DATABASE_REPLICA(
+            "warning",
+            30,
+            "a connected database is a replica that is broken, paused or lag_seconds behind",
+            Map.of("lag_seconds", 300.0, "sustain_seconds", 120.0)),
+    DATABASE_SLOT(
+            "warning",
+            30,
+            "a replication slot of a connected PostgreSQL retains retained_bytes of WAL",
+            Map.of("retained_bytes", 2_147_483_648.0, "sustain_seconds", 600.0)),
+    DATABASE_CONNECTIONS(
+            "warning",
+            60,
+            "a connected database has used_ratio of its connections in use",
+            Map.of("used_ratio", 0.9, "sustain_seconds", 60.0)),
+    DATABASE_TRANSACTION_IDS(
+            "warning",
+            30,
+            "a connected PostgreSQL has used used_ratio of its transaction or multixact ids",
+            Map.of("used_ratio", 0.5, "sustain_seconds", 60.0)),
     WORKLOAD_CRASH_LOOP(
             "critical", 30, "a container crashed twice within ten minutes", Map.of("sustain_seconds", 20.0)),
     WORKLOAD_UNAVAILABLE(
@@ -133,6 +153,10 @@ public enum HostRule {
 
     public boolean isOfWorkloads() {
         return name().startsWith("WORKLOAD_");
+    }
+
+    public boolean isOfDatabases() {
+        return name().startsWith("DATABASE_");
     }
 
     public static Optional<HostRule> labelled(String label) {

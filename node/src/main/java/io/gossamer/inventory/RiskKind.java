@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public enum RiskKind {
     ARRAY,
+    DATABASE,
     DISK,
     PROGRAM,
     CERTIFICATE,

@@ -53,6 +53,12 @@ public final class IsolatedHost implements AutoCloseable {
     /** The machine's other tests share its counter of OOM kills, so only a test that runs alone can set this. */
     boolean alertsForOomKills;
 
+    /** Further entries of {@code alerting.rules}, separated by commas. */
+    String rules = "";
+
+    /** Further lines below {@code alerting}. */
+    String alerting = "";
+
     public IsolatedHost(String... programs) throws IOException {
         Needs.that(Files.getAttribute(Path.of("/proc/self"), "unix:uid").equals(0), "root");
         for (String program : programs) {
@@ -140,7 +146,7 @@ public final class IsolatedHost implements AutoCloseable {
         write(
                 "/mnt/" + name + ".yaml",
                 yaml + "\nalerting:\n  webhooks: [{name: pager, url: 'http://127.0.0.1:9099/'}]\n"
-                        + (alertsForOomKills ? "" : "  rules: {host_oom_kill: {enabled: false}}\n"));
+                        + "  rules: {host_oom_kill: {enabled: " + alertsForOomKills + "}, " + rules + "}\n" + alerting);
         int logged = read("/mnt/output-65534").length();
         // Under nohup, the daemon would inherit an ignored SIGHUP.
         String pid = start(
@@ -155,6 +161,15 @@ public final class IsolatedHost implements AutoCloseable {
                                         .code()
                                 == 0);
         return pid;
+    }
+
+    /** Passes connections from this port of the machine's loopback to the daemon on the usual port. The caller ends the process. */
+    public Process forward(int port) throws IOException {
+        return new ProcessBuilder(
+                        "socat",
+                        "TCP-LISTEN:" + port + ",bind=127.0.0.1,fork",
+                        "EXEC:nsenter --target " + holder.pid() + " --net socat STDIO TCP\\:127.0.0.1\\:7405")
+                .start();
     }
 
     public void stop(String pid) throws IOException {

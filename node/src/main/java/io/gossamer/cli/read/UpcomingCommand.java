@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
         name = "upcoming",
         description = {
             "List what will need attention, soonest first.",
-            "That is filling disks, degraded arrays, expiring certificates, growing programs, failed units and jobs, pending reboots, and what is not watched.",
+            "That is filling disks, degraded arrays, replicas and other trouble in databases, expiring certificates, growing programs, failed units and jobs, pending reboots, and what is not watched.",
             "Exit code 1: something has failed, or is due within a week.",
             "",
             "Example: gossamer upcoming"

@@ -155,7 +155,7 @@ final class FindingText {
             case REQUESTS ->
                 own + " gets " + number(risen.value()) + " requests a second" + usual
                         + (risen.detail().isEmpty() ? "" : ", mostly " + risen.detail());
-            case SERIES -> own + ": " + name(risen.detail()) + " is " + number(risen.value()) + usual;
+            case SERIES -> own + ": " + risen.detail() + " is " + number(risen.value()) + usual;
         };
     }
 

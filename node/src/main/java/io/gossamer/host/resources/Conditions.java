@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The conditions of one host: how long each has held, and which are raised. For one thread. */
-final class Conditions {
+public final class Conditions {
     private static final class Entry {
         long sinceNanos;
 
@@ -40,7 +40,7 @@ final class Conditions {
     }
 
     /** Raises a condition once it has held for long enough. Its labels stay as they were first raised. */
-    void holds(HostRule rule, String id, double sustainSeconds, Supplier<HostCondition.Builder> describe) {
+    public void holds(HostRule rule, String id, double sustainSeconds, Supplier<HostCondition.Builder> describe) {
         Entry entry = entry(rule.label(), id);
         entry.seen = true;
         if (entry.raised != null) {
@@ -53,7 +53,7 @@ final class Conditions {
     }
 
     /** Keeps a raised condition as it is, because its evidence is missing. */
-    void keep(HostRule rule, String id) {
+    public void keep(HostRule rule, String id) {
         if (isRaised(rule, id)) {
             entry(rule.label(), id).seen = true;
         }

@@ -31,6 +31,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /** Judges this host's resources, and joins the result with the problems of its programs. For one thread, except where noted. */
@@ -148,8 +149,13 @@ public final class ResourceWatcher {
         conditions.resume(alert, clock.monotonicNanos());
     }
 
-    /** Everything that is wrong on this host. Call it after each scan of the programs. */
-    public List<HostCondition> check(GossamerConfig config) throws InterruptedException {
+    /**
+     * Everything that is wrong on this host. Call it after each scan of the programs.
+     *
+     * @param moreRules those of other packages
+     */
+    public List<HostCondition> check(GossamerConfig config, BiConsumer<Conditions, GossamerConfig> moreRules)
+            throws InterruptedException {
         long now = clock.monotonicNanos();
         List<ProgramProblem> failing = programs.problems();
         if (now - checkedNanos >= CHECK_NANOS) {
@@ -168,6 +174,7 @@ public final class ResourceWatcher {
                     clock.wallMillis());
             judgeClock(config);
             judgeArrays(config, now);
+            moreRules.accept(conditions, config);
             raised = conditions.end();
             ownersByMount
                     .keySet()

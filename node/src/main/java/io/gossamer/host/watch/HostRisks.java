@@ -1,9 +1,11 @@
 package io.gossamer.host.watch;
 
+import io.gossamer.detect.FirstStep;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.inventory.Phrases;
 import io.gossamer.inventory.RiskKind;
+import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.Risk;
@@ -24,7 +26,7 @@ import org.jspecify.annotations.NullMarked;
 final class HostRisks {
     private HostRisks() {}
 
-    /** Degraded arrays and failed units, also those that raise no alert because they had failed before the daemon first ran. */
+    /** Degraded arrays, the alerts of databases, and failed units, also those that raise no alert because they had failed before the daemon first ran. */
     static List<Risk> present(
             String node, List<HostCondition> conditions, List<Program> programs, HostWatchConfig config) {
         List<Risk> risks = new ArrayList<>();
@@ -38,6 +40,18 @@ final class HostRisks {
                                 "Replace the failed disk. `"
                                         + (id.startsWith("/") ? "mdadm --detail " : "zpool status ") + id
                                         + "` names it.")
+                        .setSummary(condition.getSummary())
+                        .setPresent(true)
+                        .build());
+            } else if (HostRule.labelled(condition.getRule())
+                    .filter(HostRule::isOfDatabases)
+                    .isPresent()) {
+                risks.add(RiskKind.DATABASE
+                        .of(
+                                node,
+                                condition.getId(),
+                                FirstStep.of(
+                                        condition.getRule(), condition.getSubject(), CauseSuspect.getDefaultInstance()))
                         .setSummary(condition.getSummary())
                         .setPresent(true)
                         .build());

@@ -26,6 +26,7 @@ import io.gossamer.host.programs.SocketLimits;
 import io.gossamer.host.programs.TimerState;
 import io.gossamer.host.programs.UnitJournal;
 import io.gossamer.host.resources.BlindSources;
+import io.gossamer.host.resources.Conditions;
 import io.gossamer.host.resources.Forecasts;
 import io.gossamer.host.resources.ResourceWatcher;
 import io.gossamer.inventory.FailedUnit;
@@ -74,6 +75,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -112,6 +114,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     private volatile boolean failing;
     private volatile Pods pods = Pods.NONE;
     private volatile UnaryOperator<HostPrograms> annotator = UnaryOperator.identity();
+    private volatile BiConsumer<Conditions, GossamerConfig> moreRules = (conditions, config) -> {};
     private volatile long urgentUntilNanos;
     private final BlindSources blind;
     private final UnitJournal journal = new UnitJournal();
@@ -283,7 +286,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
             all.programs().scan(config.section(HostWatchConfig.SECTION));
             hosts.addPrograms(all.programs().takeUse());
             List<HostCondition> conditions = Stream.concat(
-                            all.resources().check(config).stream(), checkSources().stream())
+                            all.resources().check(config, moreRules).stream(), checkSources().stream())
                     .toList();
             if (resumed) {
                 alerts.set(conditions);
@@ -362,6 +365,21 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     public void annotateWith(UnaryOperator<HostPrograms> additions) {
         UnaryOperator<HostPrograms> earlier = annotator;
         annotator = listed -> additions.apply(earlier.apply(listed));
+    }
+
+    /** Adds rules to each check of the host. They must not block. Must be called before {@link #start}. */
+    public void addRules(BiConsumer<Conditions, GossamerConfig> rules) {
+        moreRules = moreRules.andThen(rules);
+    }
+
+    public boolean isEnabled() {
+        return enabled;
+    }
+
+    /** This host's servers with their listeners. Fails while programs are not watched. */
+    public CompletableFuture<List<Program>> servers() {
+        return onThread(
+                programs -> programs.list(ProgramsRequest.getDefaultInstance()).getProgramsList());
     }
 
     public void copyProgramsTo(MirrorModule mirror) {

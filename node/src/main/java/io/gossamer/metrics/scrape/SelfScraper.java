@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class SelfScraper implements AutoCloseable {
     private static final String JOB = "gossamer";
 
-    /** Counters that appear with their first span or call. */
+    /** Counters that appear with their first span, call or sample. */
     private static final List<String> STARTED_AT_ZERO = List.of(
             "traces_",
             "gossamer_service_requests_",
@@ -45,7 +45,9 @@ public final class SelfScraper implements AutoCloseable {
             "gossamer_calls_failed_",
             "gossamer_calls_observed_",
             "gossamer_call_duration_",
-            "gossamer_call_connections_opened_");
+            "gossamer_call_connections_opened_",
+            "gossamer_database_sampled_",
+            "gossamer_database_statement_");
 
     private final NodeContext context;
     private final Supplier<MembershipView> members;
