@@ -13,6 +13,7 @@ import { currentMeasures, lossOf } from "./link-charts.js";
 import { alerts, memberIndex, members } from "./live.js";
 import { MaintenanceButton, MaintenanceNotice } from "./maintenance.js";
 import { Card, Empty, Facts, Filter, Heading, Refusal, State, Table, When, number, optional } from "./parts.js";
+import { Databases } from "./databases.js";
 import { ProgramUsage } from "./program-usage.js";
 import { Programs } from "./programs.js";
 import { go, href, linkTo, nodeTo } from "./route.js";
@@ -81,7 +82,7 @@ export function NodeView({ args: [name], query }) {
         ${urgent && related}
         <${Card} title="Resources" id="resources">${isAnswering(host) ? html`<${HostCharts} node=${host.id} range=${range} marks=${marksOf(changes)} />`
           : html`<p class="soft">${host.name} stores its own history, which cannot be read while it is ${stateOf(host.state).word}.</p>`}<//>
-        ${isAnswering(host) && html`<${Programs} node=${host.id} />`}
+        ${isAnswering(host) && html`<${Programs} node=${host.id} /><${Databases} node=${host.id} range=${range} />`}
         <${ProgramUsage} node=${host.id} range=${range} marks=${marksOf(changes)} />
         <${Links} host=${host} />
         <${Daemon} host=${host} />

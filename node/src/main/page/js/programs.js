@@ -2,7 +2,7 @@
 // The programs of one host.
 import { html, useState } from "./ui.js";
 import { useGet } from "./api.js";
-import { Card, Refusal, Table, Tag, Unreached, number, optional } from "./parts.js";
+import { Card, Prose, Refusal, Table, Tag, Unreached, number, optional } from "./parts.js";
 import { bytes, percent } from "./words.js";
 
 /** So many of the biggest users of CPU, and of memory, are shown even if they are no servers. */
@@ -55,5 +55,5 @@ export function Programs({ node }) {
     ${programs.length > 0 && html`<${Table} label="Programs on this host" rows=${shown.map((program) => ({ cells: cellsOf(program) }))}
       columns=${["Program", "State", optional("Ports"), number("CPU"), number("Memory"), number("Files", "optional"), number("Queue", "optional"), number("Restarts", "optional")]} />`}
     <${BlindSpots} programs=${shown} />
-    ${notes.map((note) => html`<p class="soft small">${note}</p>`)}<//>`;
+    ${notes.map((note) => html`<p class="soft small"><${Prose} text=${note} /></p>`)}<//>`;
 }

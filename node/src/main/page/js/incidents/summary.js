@@ -22,6 +22,7 @@ const PREDICATES = {
   workload_crash_loop: "keeps crashing", workload_unavailable: "is unavailable", workload_volume_full: "has a full volume", workload_oom_kill: "ran out of memory",
   workload_image_pull: "cannot pull its image", workload_unschedulable: "cannot be scheduled", workload_rollout_stuck: "is stuck", workload_job_failed: "failed",
   host_array_degraded: "is degraded", job_unusual: "had an unusual run", workload_job_stuck: "does not finish", workload_degraded: "is not fully ready", workload_node_not_ready: "is not ready",
+  database_replica: "does not keep up with its primary", database_slot: "retains WAL", database_connections: "is short of connections", database_transaction_ids: "is short of transaction ids",
   service_errors: "is failing requests", service_latency: "is slow", service_absent: "handles no requests", receiver_failing: "cannot deliver notifications",
 };
 const TITLES = { partition: "The mesh is partitioned", no_quorum: "The voters have no quorum" };

@@ -2,6 +2,7 @@
 // The list of services, and one service's rate, errors, latency, operations and neighbours.
 import { html } from "../ui.js";
 import { useGet } from "../api.js";
+import { Databases } from "../databases.js";
 import { incidentsOf, involvementOf } from "../incidents/involvement.js";
 import { IncidentRow } from "../incidents/summary.js";
 import { Card, Empty, Figures, Heading, Table, Tag, number, optional, wrapping } from "../parts.js";
@@ -88,6 +89,7 @@ export function ServicePage({ args: [service], query }) {
         ...["p50", "p95", "p99"].map((name) => figure(html`<${Term} name=${name} />`, (row) => duration(row.untimed ? undefined : row[name + "Seconds"])))]} />
       <${Card}><${SeriesCharts} result=${stats} range=${range} marks=${marksOf(changes)} /><//><${Changes} changes=${changes} />
       <${StatsTable} heading="Operation" rows=${stats.data.operations} earlier=${stats.earlier?.operations} name=${operation} />`}
+    ${node?.type === "database" && html`<${Databases} name=${service} range=${range} />`}
     ${all.data && graph.data?.nodes.length > 0 && html`<${ServiceMap} graph=${graph.data} earlier=${graph.earlier} named=${stats.data?.coverage} services=${all.data.services} range=${range} query=${query} filters=${deploymentOf(query)} detailed />`}`;
 }
 
