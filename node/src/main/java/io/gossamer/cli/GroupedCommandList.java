@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** Renders the commands of {@code gossamer --help}: the everyday ones, those for setting up, the nouns, then whatever neither covers. */
 final class GroupedCommandList implements CommandLine.IHelpSectionRenderer {
-    private static final int NAME_WIDTH = 13;
+    private static final int NAME_WIDTH = 15;
     private static final List<String> EVERYDAY = List.of(
             "status",
             "alerts",

@@ -202,7 +202,7 @@ public final class Page {
             case Finding.Risen risen ->
                 switch (risen.gauge()) {
                     case REQUESTS, HOST_SHARE -> 7;
-                    case UNANSWERED, RESENT, LOOKUPS, UNSENT_BYTES -> 5.5;
+                    case UNANSWERED, RESENT, LOOKUPS, UNSENT_BYTES, SERIES -> 5.5;
                     case HELD ->
                         risen.weight() >= HELD_CONNECTIONS
                                         && situation.neighbours().isJob(risen.subject())
@@ -210,7 +210,7 @@ public final class Page {
                                 : -ON_TRAIL;
                     case WAITING, OWED, CORES -> 4.5;
                     case LINGERING -> risen.value() > 1 ? 3 : -ON_TRAIL;
-                    case QUEUED, OVERFLOWED, SERIES, FAILED_REQUESTS -> 3;
+                    case QUEUED, OVERFLOWED, FAILED_REQUESTS -> 3;
                 };
         };
     }
