@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -23,6 +24,9 @@ public record SiteView(Topology topology, Entity symptom) {
             Observation.Kind.UNRESOLVED,
             Observation.Kind.LOOKS_UP,
             Observation.Kind.CALLS_STOPPED);
+
+    /** Calls are dated by their window, so a smaller difference tells nothing. */
+    private static final long CLOSER_MILLIS = 3_000;
 
     /** What its requests can reach. */
     public Set<Entity> reach() {
@@ -66,14 +70,13 @@ public record SiteView(Topology topology, Entity symptom) {
                 : all.filter(each -> !(each.is(Observation.Kind.FAILING) && others.contains(each.entity()))
                         && each.pointsAt().stream()
                                 .flatMap(callee -> topology.resolve(callee).stream())
-                                .noneMatch(callee -> servesOnly(others, callee)));
+                                .noneMatch(callee -> servesOnlyOthers(entity, callee)));
     }
 
     public List<Entity> calledBy(Entity entity) {
-        List<Entity> others = otherSites(entity);
         boolean measures = onlyMeasures(entity);
         return topology.calledBy(entity).stream()
-                .filter(callee -> !servesOnly(others, callee))
+                .filter(callee -> !servesOnlyOthers(entity, callee))
                 .filter(callee -> !measures || topology.calledAs(symptom).contains(callee))
                 .toList();
     }
@@ -115,11 +118,46 @@ public record SiteView(Topology topology, Entity symptom) {
                 : List.of();
     }
 
-    /** Only an access log that names the upstream can tell. */
-    private boolean servesOnly(List<Entity> others, Entity callee) {
+    /** The upstreams that only the other sites of its servers reach. */
+    public Set<Entity> otherUpstreams() {
+        Set<Entity> upstreams = new HashSet<>();
+        topology.resolve(symptom)
+                .forEach(server -> topology.calledBy(server).stream()
+                        .filter(callee -> servesOnlyOthers(server, callee))
+                        .forEach(upstreams::add));
+        upstreams.removeAll(reach());
+        return upstreams;
+    }
+
+    /** An access log that names the upstream tells it. Otherwise a failing site has the upstream whose calls began to fail closest to it. */
+    private boolean servesOnlyOthers(Entity server, Entity callee) {
+        List<Entity> others = otherSites(server);
         List<Entity> own = topology.calledBy(symptom);
-        return !own.isEmpty()
-                && !own.contains(callee)
-                && others.stream().anyMatch(site -> topology.calledBy(site).contains(callee));
+        if (!own.isEmpty()) {
+            return !own.contains(callee)
+                    && others.stream().anyMatch(site -> topology.calledBy(site).contains(callee));
+        }
+        return !others.isEmpty()
+                && apartMillis(symptom, server, callee).stream()
+                        .anyMatch(apart -> others.stream()
+                                        .flatMapToLong(site -> apartMillis(site, server, callee).stream())
+                                        .anyMatch(closer -> closer + CLOSER_MILLIS < apart)
+                                && topology.calledBy(server).stream()
+                                        .flatMapToLong(other -> apartMillis(symptom, server, other).stream())
+                                        .anyMatch(closer -> closer + CLOSER_MILLIS < apart));
+    }
+
+    /** Between a site's first failure and that of the server's calls to an upstream. A site notices a wait too late to tell by that. */
+    private OptionalLong apartMillis(Entity site, Entity server, Entity upstream) {
+        return topology.about(server).stream()
+                .filter(call -> call.is(
+                                Observation.Kind.BAD_STATUS, Observation.Kind.REFUSED, Observation.Kind.TURNED_AWAY)
+                        && call.pointsAt().stream()
+                                .anyMatch(callee -> topology.resolve(callee).contains(upstream)))
+                .flatMapToLong(call -> topology.about(server).stream()
+                        .filter(seen -> seen.is(Observation.Kind.FAILING)
+                                && seen.entity().equals(site))
+                        .mapToLong(failing -> Math.abs(failing.onsetMillis() - call.onsetMillis())))
+                .min();
     }
 }

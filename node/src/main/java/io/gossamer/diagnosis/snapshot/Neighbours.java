@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,6 +45,7 @@ public final class Neighbours {
 
     private final Map<Component, Set<Component>> dependencies = new LinkedHashMap<>();
     private final Map<Component, Set<Component>> unclaimed = new HashMap<>();
+    private final Set<Component> ofOtherSites = new HashSet<>();
     private final Topology topology;
     private final SiteView site;
     private final Map<Entity, Component> components = new HashMap<>();
@@ -58,8 +60,10 @@ public final class Neighbours {
         // Programs beside the requests' way count too, such as workers, jobs and name servers, but not other
         // applications.
         Deque<Entity> open = new ArrayDeque<>(first);
-        Predicate<Entity> related =
-                other -> first.stream().noneMatch(start -> WorkloadName.areOfTwoNamespaces(start.name(), other.name()));
+        Set<Entity> upstreams = site.otherUpstreams();
+        upstreams.forEach(upstream -> ofOtherSites.add(component(upstream)));
+        Predicate<Entity> related = other -> !upstreams.contains(other)
+                && first.stream().noneMatch(start -> WorkloadName.areOfTwoNamespaces(start.name(), other.name()));
         topology.observations()
                 .flatMap(each -> topology.resolve(each.entity()).stream())
                 .filter(related)
@@ -185,6 +189,11 @@ public final class Neighbours {
                                 .filter(topology.sureReach(List.of(own))::contains)
                                 .isPresent())
                 .isPresent();
+    }
+
+    /** Whether only other sites of the victim's server reach it. */
+    boolean isOfOtherSite(Component upstream) {
+        return ofOtherSites.contains(upstream);
     }
 
     /** Whether calls of its host whose program is unknown may be its own. */

@@ -23,10 +23,12 @@ import org.junit.jupiter.api.Test;
 
 /** The trail is followed, and its findings are listed. */
 class PageTest extends ShopFacts {
+    private Entity victim = PROXY;
+
     private Located locate() {
         Facts received = received();
         return Locate.in(
-                Situation.of(new Neighbours(new Topology(received), PROXY), received.calls(), new Inquiry(ONSET, NOW)),
+                Situation.of(new Neighbours(new Topology(received), victim), received.calls(), new Inquiry(ONSET, NOW)),
                 new Trouble(Trouble.Kind.ERRORS, ONSET));
     }
 
@@ -136,5 +138,31 @@ class PageTest extends ShopFacts {
         assertThat(lines.subList(0, 2)).anyMatch(line -> line.contains("too many connections"));
         assertThat(lines).hasSizeLessThanOrEqualTo(16);
         assertThat(String.join("", lines)).hasSizeLessThan(4_000);
+    }
+
+    @Test
+    void theApplicationOfAnotherSiteThatBeganToFailEarlierIsNotOnThePage() {
+        Entity api = Entity.instance("web1", "api");
+        facts.add(api, Edge.Kind.LISTENS_ON, Entity.endpoint("web1", "0.0.0.0", 9000), NOW);
+        facts.add(PROXY, Edge.Kind.CALLS, api, NOW);
+        for (Entity application : List.of(api, SHOP)) {
+            Entity site = Entity.service(application.name() + ".example.com");
+            long began = application.equals(api) ? ONSET - 14_000 : ONSET;
+            facts.add(PROXY, Edge.Kind.INSTANCE_OF, site, NOW);
+            facts.add(Observation.of(site, Kind.FAILING, began, NOW)
+                    .measuring(50, 0)
+                    .quoting("status 500"));
+            facts.add(Observation.of(PROXY, Kind.BAD_STATUS, began + 2_000, NOW)
+                    .measuring(50, 0)
+                    .pointingAt(application));
+            failing(PROXY, application, "500", "");
+            facts.add(logs(application, "KeyError: 'price'"));
+        }
+
+        for (String name : List.of("shop", "api")) {
+            victim = Entity.service(name + ".example.com");
+            assertThat(culprit()).isEqualTo(name);
+            assertThat(page().getComponentsList()).containsExactlyInAnyOrder("nginx on web1", name + " on web1");
+        }
     }
 }
