@@ -1,7 +1,6 @@
 package io.gossamer.diagnosis.checks;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.proto.CallPairStats;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.LogPattern;
@@ -10,6 +9,7 @@ import io.gossamer.proto.MeshSnapshot.Component;
 import io.gossamer.proto.MeshSnapshot.Disk;
 import io.gossamer.proto.MeshSnapshot.Link;
 import io.gossamer.proto.MeshSnapshot.State;
+import io.gossamer.text.ErrorMeaning;
 import java.util.Optional;
 import java.util.OptionalDouble;
 

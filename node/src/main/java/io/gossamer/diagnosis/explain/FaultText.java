@@ -7,6 +7,7 @@ import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.services.calls.CallJudge;
 import io.gossamer.text.Durations;
+import io.gossamer.text.ErrorMeaning;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;

@@ -6,6 +6,7 @@ import io.gossamer.proto.CauseSuspect;
 import io.gossamer.services.Loss;
 import io.gossamer.services.ServiceRule;
 import io.gossamer.services.Symptom;
+import io.gossamer.text.ErrorMeaning;
 import io.gossamer.text.Escape;
 import io.gossamer.text.Quotation;
 import io.gossamer.text.VisitorText;

@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.render;
 
-import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.proto.MeshSnapshot.Call;
 import io.gossamer.proto.MeshSnapshot.Component;
+import io.gossamer.text.ErrorMeaning;
 import io.gossamer.text.Escape;
 import io.gossamer.text.VisitorText;
 import java.math.BigDecimal;

@@ -1,13 +1,13 @@
 package io.gossamer.diagnosis.source;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.notify.Digest;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.telemetry.query.Templates;
+import io.gossamer.text.ErrorMeaning;
 import io.gossamer.text.Escape;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Inquiry;

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.telemetry.query.Templates;
+import io.gossamer.text.ErrorMeaning;
 import io.gossamer.text.Escape;
 import io.gossamer.text.HostNames;
 import io.gossamer.text.Quotation;

@@ -1,11 +1,11 @@
 package io.gossamer.diagnosis.source;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.diagnosis.explain.Phrases;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.inventory.LastLines;
 import io.gossamer.proto.HostCondition;
+import io.gossamer.text.ErrorMeaning;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;

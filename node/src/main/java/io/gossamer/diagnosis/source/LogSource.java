@@ -1,7 +1,6 @@
 package io.gossamer.diagnosis.source;
 
 import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.services.requests.AccessLogs;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.FairCache;
@@ -10,6 +9,7 @@ import io.gossamer.storage.trace.Origin;
 import io.gossamer.telemetry.ingest.SkewedLogs;
 import io.gossamer.telemetry.query.LoggedExceptions;
 import io.gossamer.telemetry.query.Templates;
+import io.gossamer.text.ErrorMeaning;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;

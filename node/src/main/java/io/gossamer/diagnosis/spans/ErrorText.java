@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.telemetry.query.Templates;
+import io.gossamer.text.ErrorMeaning;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

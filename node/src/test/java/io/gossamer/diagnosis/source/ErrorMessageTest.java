@@ -2,9 +2,9 @@ package io.gossamer.diagnosis.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.logs.format.LogParser;
 import io.gossamer.telemetry.query.Templates;
+import io.gossamer.text.ErrorMeaning;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import java.util.List;

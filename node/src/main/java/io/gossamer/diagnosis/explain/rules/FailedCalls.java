@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.explain.rules;
 
-import io.gossamer.diagnosis.explain.ErrorMeaning;
 import io.gossamer.diagnosis.locate.Mechanism;
+import io.gossamer.text.ErrorMeaning;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;

@@ -1,7 +1,5 @@
-package io.gossamer.diagnosis.explain;
+package io.gossamer.text;
 
-import io.gossamer.text.Quotation;
-import io.gossamer.text.VisitorText;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
