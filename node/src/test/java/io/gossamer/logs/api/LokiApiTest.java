@@ -197,9 +197,15 @@ class LokiApiTest {
         push("live", "before");
         BlockingQueue<String> messages = new LinkedBlockingQueue<>();
         WebSocket.Listener listener = new WebSocket.Listener() {
+            private final StringBuilder parts = new StringBuilder();
+
             @Override
             public CompletionStage<?> onText(WebSocket socket, CharSequence text, boolean last) {
-                messages.add(text.toString());
+                parts.append(text);
+                if (last) {
+                    messages.add(parts.toString());
+                    parts.setLength(0);
+                }
                 socket.request(1);
                 return null;
             }
