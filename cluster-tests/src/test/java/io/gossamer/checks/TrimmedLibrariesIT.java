@@ -94,7 +94,8 @@ class TrimmedLibrariesIT {
             }
         }
         assertThat(icu).containsExactly("io/gossamer/text/HostNames");
-        assertThat(mcp).containsExactly("io/gossamer/cli/mcp");
+        // Vert.x uses Jackson 3 only if it finds that, and not Jackson 2.
+        assertThat(mcp).containsExactly("META-INF/versions/21/io/vertx/core/json/jackson/v3", "io/gossamer/cli/mcp");
     }
 
     @Test
