@@ -1,4 +1,4 @@
-package io.gossamer.cluster.stored;
+package io.gossamer.cluster.compatibility.stored;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;

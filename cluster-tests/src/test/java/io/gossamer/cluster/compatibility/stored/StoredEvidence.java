@@ -1,4 +1,4 @@
-package io.gossamer.cluster.stored;
+package io.gossamer.cluster.compatibility.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,9 @@
-package io.gossamer.cluster.stored;
+package io.gossamer.cluster.compatibility.stored;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import io.gossamer.cluster.stored.Answers.Answer;
+import io.gossamer.cluster.compatibility.stored.Answers.Answer;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.Comparator;

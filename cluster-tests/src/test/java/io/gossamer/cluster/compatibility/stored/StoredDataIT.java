@@ -1,7 +1,7 @@
-package io.gossamer.cluster.stored;
+package io.gossamer.cluster.compatibility.stored;
 
-import static io.gossamer.cluster.stored.StoredMesh.HOME;
-import static io.gossamer.cluster.stored.StoredMesh.WAIT_SECONDS;
+import static io.gossamer.cluster.compatibility.stored.StoredMesh.HOME;
+import static io.gossamer.cluster.compatibility.stored.StoredMesh.WAIT_SECONDS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,7 +11,7 @@ import io.gossamer.cluster.Await;
 import io.gossamer.cluster.Needs;
 import io.gossamer.cluster.SteppableClock;
 import io.gossamer.cluster.hosts.IsolatedHost;
-import io.gossamer.cluster.stored.Answers.Answer;
+import io.gossamer.cluster.compatibility.stored.Answers.Answer;
 import io.gossamer.proto.CallBaselines;
 import io.gossamer.proto.SavedAnalysis;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.gossamer.cluster.stored;
+package io.gossamer.cluster.compatibility.stored;
 
 import java.time.Instant;
 import java.util.function.IntFunction;

@@ -1,7 +1,7 @@
-package io.gossamer.cluster.stored;
+package io.gossamer.cluster.compatibility.stored;
 
-import static io.gossamer.cluster.stored.StoredMesh.HOME;
-import static io.gossamer.cluster.stored.StoredMesh.WAIT_SECONDS;
+import static io.gossamer.cluster.compatibility.stored.StoredMesh.HOME;
+import static io.gossamer.cluster.compatibility.stored.StoredMesh.WAIT_SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.Gson;
@@ -10,8 +10,8 @@ import com.google.gson.JsonObject;
 import io.gossamer.cluster.Await;
 import io.gossamer.cluster.PreviousRelease;
 import io.gossamer.cluster.hosts.IsolatedHost;
-import io.gossamer.cluster.stored.Answers.Answer;
-import io.gossamer.cluster.stored.Questions.Question;
+import io.gossamer.cluster.compatibility.stored.Answers.Answer;
+import io.gossamer.cluster.compatibility.stored.Questions.Question;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;
