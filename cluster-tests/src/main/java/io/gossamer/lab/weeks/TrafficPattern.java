@@ -115,7 +115,7 @@ record TrafficPattern(String name, int seconds, String right, Predicate<ServiceR
         return new TrafficPattern(
                 name,
                 seconds,
-                pages == 0 ? "no page" : "at most one page",
+                pages == 0 ? "no page" : pages == 1 ? "at most one page" : "at most " + pages + " pages",
                 replay -> replay.pages().size() <= pages,
                 source);
     }
