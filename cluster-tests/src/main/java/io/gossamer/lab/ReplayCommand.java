@@ -1,10 +1,6 @@
 package io.gossamer.lab;
 
-import io.gossamer.diagnosis.LocatedCauses;
-import io.gossamer.diagnosis.TopologyAnalysis;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.rules.CauseRules;
-import io.gossamer.diagnosis.explain.rules.Rule;
+import io.gossamer.diagnosis.cause.Cause;
 import io.gossamer.lab.replay.OutageReplay;
 import io.gossamer.lab.replay.RecordedRun;
 import io.gossamer.lab.replay.variation.Trial;
@@ -59,12 +55,6 @@ final class ReplayCommand implements Callable<Integer> {
                     "recorded, renamed, replica, quiet, gradual, noisy, no-daemon, no-sockets, no-logs, no-changes or no-targets.")
     private List<String> only = List.of();
 
-    @Option(names = "--without", split = ",", paramLabel = "RULE", description = "Turn these rules for causes off.")
-    private List<String> without = List.of();
-
-    @Option(names = "--locate", description = "Name the causes by following abnormal calls, in place of the rules.")
-    private boolean locate;
-
     @Option(names = "--seed", paramLabel = "N", description = "For the variations' random choices (default: 1).")
     private long seed = 1;
 
@@ -76,16 +66,6 @@ final class ReplayCommand implements Callable<Integer> {
         boolean isOneRun = directories.size() == 1 && !new Recording(directories.get(0)).exists();
         boolean clean = isOneRun && !isVaried() ? scoreRun(directories.get(0)) : scoreVariations();
         return clean ? LabMain.RIGHT : LabMain.WRONG;
-    }
-
-    private List<Rule> rules() {
-        List<String> names = CauseRules.ALL.stream().map(Rule::name).toList();
-        if (!names.containsAll(without)) {
-            throw new IllegalArgumentException("--without takes " + String.join(", ", names));
-        }
-        return CauseRules.ALL.stream()
-                .filter(rule -> !without.contains(rule.name()))
-                .toList();
     }
 
     private boolean isVaried() {
@@ -149,7 +129,6 @@ final class ReplayCommand implements Callable<Integer> {
         try {
             List<Notification> sent = OutageReplay.run(
                     run,
-                    locate ? LocatedCauses::explain : TopologyAnalysis.Engine.of(rules()),
                     stores,
                     (atMs, found) -> found.causes().stream()
                             .filter(cause -> verbose)

@@ -61,10 +61,10 @@ final class Layers {
                     + " alerting.state alerting.match alerting.mute alerting.paging alerting.route alerting.rule alerting.threshold"
                     + " network.probe.path network.probe.trial network.probe.mtu network.probe.classes"
                     + " network.probe.pace network.probe.live network.probe.packet"
-                    + " logs.format topology diagnosis.spans diagnosis.explain diagnosis.track diagnosis.incident diagnosis.checks diagnosis.locate diagnosis.render lab.fabric lab.script lab.verdict");
+                    + " logs.format topology diagnosis.spans diagnosis.cause diagnosis.track diagnosis.incident diagnosis.checks diagnosis.locate diagnosis.render lab.fabric lab.script lab.verdict");
 
     /** The model, and the grouping and ranking of causes. */
-    static final List<String> CAUSE_LOGIC = names("topology diagnosis.explain diagnosis.track diagnosis.incident");
+    static final List<String> CAUSE_LOGIC = names("topology diagnosis.cause diagnosis.track diagnosis.incident");
 
     /** The packages of spans, logs and sockets, which {@link #CAUSE_LOGIC} may not use. */
     static final List<String> SOURCE_DATA =

@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.core.rpc.CallFailure;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.diagnosis.incident.Analyst;
 import io.gossamer.diagnosis.incident.Findings;
 import io.gossamer.services.ServiceAlertConfig;

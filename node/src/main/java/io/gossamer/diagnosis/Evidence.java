@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;

@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.detect.Rules;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.diagnosis.incident.NetworkAlerts;
 import io.gossamer.diagnosis.spans.Infrastructure;
 import io.gossamer.proto.AlertRecord;

@@ -7,7 +7,7 @@ import io.gossamer.core.module.NodeModule;
 import io.gossamer.core.module.Registry;
 import io.gossamer.detect.Detection;
 import io.gossamer.detect.Rules;
-import io.gossamer.diagnosis.explain.LastMinutesText;
+import io.gossamer.diagnosis.cause.LastMinutesText;
 import io.gossamer.diagnosis.source.LastMinutesSource;
 import io.gossamer.mirror.Copy;
 import io.gossamer.mirror.CopyReads;

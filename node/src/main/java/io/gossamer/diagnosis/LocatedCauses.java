@@ -1,15 +1,15 @@
 package io.gossamer.diagnosis;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Causes;
+import io.gossamer.diagnosis.cause.Complaint;
+import io.gossamer.diagnosis.cause.Explanation;
+import io.gossamer.diagnosis.cause.Locus;
+import io.gossamer.diagnosis.cause.Phrases;
+import io.gossamer.diagnosis.cause.Replacements;
 import io.gossamer.diagnosis.checks.Situation;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Causes;
-import io.gossamer.diagnosis.explain.Complaint;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Locus;
-import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.explain.Replacements;
 import io.gossamer.diagnosis.locate.Doubt;
 import io.gossamer.diagnosis.locate.Locate;
 import io.gossamer.diagnosis.locate.Located;
@@ -20,11 +20,10 @@ import io.gossamer.diagnosis.render.Suspect;
 import io.gossamer.diagnosis.snapshot.Neighbours;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
-import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
-import io.gossamer.topology.PairCalls;
 import io.gossamer.topology.Topology;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,26 +32,27 @@ import java.util.stream.Collectors;
 /** Gives each symptom the cause that {@link Locate} finds, unless its spans know better. */
 public final class LocatedCauses {
     private final Topology topology;
-    private final List<PairCalls> calls;
     private final Causes causes;
+    private final Map<String, Located> trails = new HashMap<>();
 
-    private LocatedCauses(Facts facts, Topology topology, Explanation known) {
+    private LocatedCauses(Topology topology, Explanation known) {
         this.topology = topology;
-        calls = facts.calls();
         causes = new Causes(topology, known);
     }
 
     /** Adds the explanation of complaints that began together to what is known. */
     public static Explanation explain(
-            Facts facts, Topology topology, Inquiry inquiry, List<Complaint> complaints, Explanation known) {
-        LocatedCauses engine = new LocatedCauses(facts, topology, known);
-        return engine.causes.explain(complaints, inquiry, engine::explain);
+            Topology topology, Inquiry inquiry, List<Complaint> complaints, Explanation known) {
+        LocatedCauses engine = new LocatedCauses(topology, known);
+        List<Cause> causes = engine.causes.explain(complaints, inquiry, engine::explain);
+        return new Explanation(causes, known.facts(), Map.of(), engine.trails);
     }
 
     private void explain(Complaint complaint, Inquiry inquiry) {
         List<Cause> charged = causes.chargedFor(complaint);
         Neighbours neighbours = new Neighbours(topology, complaint.entity());
-        Located located = Locate.in(Situation.of(neighbours, calls, inquiry), complaint.trouble());
+        Located located = Locate.in(Situation.of(neighbours, inquiry), complaint.trouble());
+        trails.put(complaint.id(), located);
         Optional<Cause> found = located.reason().map(reason -> cause(located, reason, complaint));
         Optional<Cause> replacement = Replacements.excuse(
                 topology,

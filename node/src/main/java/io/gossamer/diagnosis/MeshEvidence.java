@@ -2,8 +2,8 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.diagnosis.spans.Baseline;

@@ -2,9 +2,9 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Explanation;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.diagnosis.spans.Infrastructure;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CallAttribution;

@@ -2,8 +2,8 @@ package io.gossamer.diagnosis;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.detect.Rules;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.diagnosis.incident.NetworkAlerts;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;

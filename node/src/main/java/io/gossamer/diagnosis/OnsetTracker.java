@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis;
 
 import io.gossamer.control.ControlView;
-import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.diagnosis.track.TrackLimits;
 import io.gossamer.proto.AlertRecord;

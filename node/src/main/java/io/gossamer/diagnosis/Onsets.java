@@ -2,7 +2,7 @@ package io.gossamer.diagnosis;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import java.util.List;

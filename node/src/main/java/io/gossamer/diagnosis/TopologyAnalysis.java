@@ -2,15 +2,12 @@ package io.gossamer.diagnosis;
 
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Rules;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Complaint;
+import io.gossamer.diagnosis.cause.Explanation;
+import io.gossamer.diagnosis.cause.Phrases;
+import io.gossamer.diagnosis.cause.Reach;
 import io.gossamer.diagnosis.checks.Situation;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Complaint;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.explain.Ranking;
-import io.gossamer.diagnosis.explain.Reach;
-import io.gossamer.diagnosis.explain.rules.CauseRules;
-import io.gossamer.diagnosis.explain.rules.Rule;
 import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.diagnosis.locate.Locate;
 import io.gossamer.diagnosis.locate.Located;
@@ -81,35 +78,17 @@ public final class TopologyAnalysis {
     /** Further victims of one wave share the findings of these. */
     private static final int LOCATED_MAX = 16;
 
-    /** Names the causes of complaints that began together, beside those that are known. */
-    public interface Engine {
-        Explanation explain(
-                Facts facts, Topology topology, Inquiry inquiry, List<Complaint> complaints, Explanation known);
-
-        static Engine of(List<Rule> rules) {
-            return (facts, topology, inquiry, complaints, known) ->
-                    Ranking.rank(topology, inquiry, complaints, known, rules);
-        }
-    }
-
     private final Clock clock;
     private final Supplier<ControlView> control;
     private final ServiceMonitor monitor;
     private final Neighbourhood mesh;
-    private final Engine engine;
     private final OnsetTracker onsets = new OnsetTracker();
 
     public TopologyAnalysis(Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh) {
-        this(clock, control, monitor, mesh, Engine.of(CauseRules.ALL));
-    }
-
-    public TopologyAnalysis(
-            Clock clock, Supplier<ControlView> control, ServiceMonitor monitor, Neighbourhood mesh, Engine engine) {
         this.clock = clock;
         this.control = control;
         this.monitor = monitor;
         this.mesh = mesh;
-        this.engine = engine;
     }
 
     ServiceMonitor monitor() {
@@ -166,7 +145,6 @@ public final class TopologyAnalysis {
                             .orElseThrow());
             Facts facts = gather(inquiry, complaints, symptoms, charged.facts());
             seen.addAll(facts);
-            locate(complaints, inquiry, facts, located);
             Explanation before = explanation;
             explanation = rank(waves.get(wave), complaints, inquiry, facts, before);
             Optional<Inquiry> longer = sinceFirstFailure(open, inquiry, facts);
@@ -181,6 +159,15 @@ public final class TopologyAnalysis {
                         gather(longer.get(), complaints, symptoms, charged.facts()),
                         before);
             }
+            Map<String, Located> ranked = explanation.located();
+            located.putAll(ranked);
+            locate(
+                    complaints.stream()
+                            .filter(each -> !ranked.containsKey(each.id()))
+                            .toList(),
+                    inquiry,
+                    facts,
+                    located);
         }
         explanation = explainDependants(dependants, explanation, seen, located);
         Topology topology = new Topology(seen);
@@ -198,7 +185,7 @@ public final class TopologyAnalysis {
                 .forEach(complaint -> located.put(
                         complaint.id(),
                         Locate.in(
-                                Situation.of(new Neighbours(topology, complaint.entity()), facts.calls(), inquiry),
+                                Situation.of(new Neighbours(topology, complaint.entity()), inquiry),
                                 complaint.trouble())));
     }
 
@@ -222,7 +209,7 @@ public final class TopologyAnalysis {
         List<Complaint> ofServers = complaints.stream()
                 .flatMap(complaint -> lostServer(complaint, topology).stream())
                 .toList();
-        return ofServers.isEmpty() ? known : engine.explain(facts, topology, inquiry, ofServers, known);
+        return ofServers.isEmpty() ? known : LocatedCauses.explain(topology, inquiry, ofServers, known);
     }
 
     private static Optional<Complaint> lostServer(Complaint complaint, Topology topology) {
@@ -265,8 +252,7 @@ public final class TopologyAnalysis {
         Set<Entity> reach = wave.stream()
                 .flatMap(alert -> topology.reach(SymptomAlerts.entity(alert)).stream())
                 .collect(Collectors.toSet());
-        return engine.explain(
-                facts,
+        return LocatedCauses.explain(
                 topology,
                 inquiry,
                 complaints.stream()

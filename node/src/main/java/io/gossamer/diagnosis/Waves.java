@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis;
 
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.topology.Facts;

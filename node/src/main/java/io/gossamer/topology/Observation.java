@@ -134,8 +134,6 @@ public record Observation(
         CHANGED,
         /** Its log is being read. */
         LOGS,
-        /** Spans show that bad requests begin here, as quoted. */
-        CHARGED,
         /** An address outside the mesh has the quoted name. */
         NAMED,
         /** The quoted series moved to this value. */

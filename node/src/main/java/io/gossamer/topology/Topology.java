@@ -25,6 +25,9 @@ import java.util.stream.Stream;
  * in an error message and a listener all lead to the same instance. Not thread-safe.
  */
 public final class Topology {
+    /** The figures of the measured calls, healthy ones too. */
+    public final List<PairCalls> calls;
+
     private static final List<String> UNOWNED_WEB_PORTS = List.of("port 80", "port 443");
     private static final int GUESSED_CALLEES_MAX = 3;
 
@@ -48,6 +51,7 @@ public final class Topology {
     private final Map<Entity, List<Entity>> aliases = new HashMap<>();
 
     public Topology(Facts facts) {
+        calls = facts.calls();
         facts.edges.forEach(this::index);
         facts.edges.forEach(this::joinService);
         facts.observations.stream()
@@ -554,7 +558,7 @@ public final class Topology {
             // A caller outside the mesh has no calls but those that fail.
             starts(start).stream()
                     .flatMap(caller -> about(caller).stream())
-                    .filter(each -> each.entity().is(Entity.Kind.DEPENDENCY) && !each.is(Observation.Kind.CHARGED))
+                    .filter(each -> each.entity().is(Entity.Kind.DEPENDENCY))
                     .flatMap(each -> each.pointsAt().stream())
                     .forEach(callee -> seen.addAll(resolve(callee)));
         }

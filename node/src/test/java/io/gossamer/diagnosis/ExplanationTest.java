@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.within;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Complaint;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Complaint;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.diagnosis.sample.LocalSampler;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
@@ -658,7 +657,7 @@ class ExplanationTest {
         Complaint complaint =
                 new Complaint(latency("checkout"), ServiceId.of("checkout"), service, onsetMillis, "latency", 1, "");
 
-        List<Cause> causes = Ranking.rank(
+        List<Cause> causes = LocatedCauses.explain(
                         new Topology(facts),
                         new Inquiry(onsetMillis, onsetMillis + 30_000),
                         List.of(complaint),

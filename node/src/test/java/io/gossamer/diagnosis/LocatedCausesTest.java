@@ -2,8 +2,8 @@ package io.gossamer.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.explain.Complaint;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Complaint;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
@@ -27,7 +27,7 @@ class LocatedCausesTest extends ShopFacts {
         Complaint complaint =
                 new Complaint("id", Entity.service("site").service(), PROXY, ONSET, symptom, 1, "all requests fail");
         return LocatedCauses.explain(
-                        received, new Topology(received), new Inquiry(ONSET, NOW), List.of(complaint), Explanation.NONE)
+                        new Topology(received), new Inquiry(ONSET, NOW), List.of(complaint), Explanation.NONE)
                 .causes()
                 .getFirst()
                 .suspect();

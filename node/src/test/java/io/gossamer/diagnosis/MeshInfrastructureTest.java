@@ -3,8 +3,8 @@ package io.gossamer.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.gossamer.core.time.TimeRange;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.history.hosts.HostEvidence;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.HostFinding;

@@ -2,12 +2,9 @@ package io.gossamer.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.explain.Complaint;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.explain.Ranking;
-import io.gossamer.diagnosis.explain.rules.CauseRules;
-import io.gossamer.diagnosis.explain.rules.Rule;
+import io.gossamer.diagnosis.cause.Complaint;
+import io.gossamer.diagnosis.cause.Explanation;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.diagnosis.source.LinkLossSource;
 import io.gossamer.diagnosis.source.SocketSource;
 import io.gossamer.proto.CauseSuspect;
@@ -21,9 +18,6 @@ import io.gossamer.topology.Observation;
 import io.gossamer.topology.Observation.Kind;
 import io.gossamer.topology.Product;
 import io.gossamer.topology.Topology;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,7 +59,7 @@ class ReasoningTest {
     }
 
     private CauseSuspect explain() {
-        return Ranking.rank(
+        return LocatedCauses.explain(
                         new Topology(facts),
                         new Inquiry(ONSET, NOW, earliest),
                         List.of(new Complaint("symptom", SITE.service(), SITE, ONSET, "errors", 1, "")),
@@ -81,7 +75,7 @@ class ReasoningTest {
         CauseSuspect one = explain();
         facts.add(seen(FIRST, Kind.ERROR, 1, "KeyError"));
         assertThat(one.getSubject()).isEqualTo("puma on h2");
-        assertThat(explain().getDescription()).isEqualTo("puma on h1 and h2 says \"KeyError\"");
+        assertThat(explain().getDescription()).isEqualTo("puma on h1 and h2 is failing: \"KeyError\"");
         assertThat(explain().getIdentity()).isEqualTo(one.getIdentity());
     }
 
@@ -97,23 +91,9 @@ class ReasoningTest {
     void aDeployIsATriggerForAsLongAsItsFaultCouldHaveGoneUnseen() {
         deploy(3);
         assertThat(explain().getConfidence()).isEqualTo("medium");
-        assertThat(explain().getDescription()).endsWith("2.0 was deployed, 3m before the trouble");
-        assertThat(explain().getEvidenceList())
-                .map(CauseSuspect.Evidence::getText)
-                .filteredOn(text -> text.contains("deployed"))
-                .containsExactly("2.0 was deployed, 3m before the trouble.");
         earliest = ONSET - 3 * MINUTE;
         assertThat(explain().getConfidence()).isEqualTo("high");
         assertThat(explain().getSubject()).isEqualTo("puma on h1");
-    }
-
-    @Test
-    void theLastChangeOfTheDayIsMentionedWithItsAge() {
-        deploy(300);
-        facts.add(seen(FIRST, Kind.ERROR, 100, "KeyError"));
-        assertThat(explain().getEvidenceList())
-                .map(CauseSuspect.Evidence::getText)
-                .contains("2.0 was deployed, 5h before the trouble.");
     }
 
     @Test
@@ -121,7 +101,7 @@ class ReasoningTest {
         facts.add(seen(FIRST, Kind.ERROR, 100, "no such column").pointingAt(DATABASE));
         assertThat(explain().getSubject()).isEqualTo("PostgreSQL at 192.0.2.5:5432");
         deploy(0);
-        assertThat(explain().getDescription()).isEqualTo("puma on h1 says \"no such column\"; 2.0 was deployed");
+        assertThat(explain().getDescription()).isEqualTo("puma on h1 is failing: \"no such column\"; 2.0 was deployed");
     }
 
     @Test
@@ -141,22 +121,17 @@ class ReasoningTest {
         CauseSuspect.Reasoning reasoning = explain().getReasoning();
         assertThat(reasoning.getStepsList())
                 .map(step -> step.getRule() + " " + step.getTo())
-                .containsExactly("quotes-callee puma on h1", "waits-for PostgreSQL at 192.0.2.5:5432");
-        assertThat(reasoning.getRunnerUp()).isEqualTo("puma on h1 says \"Worker failed\"");
-        assertThat(reasoning.getLostBecause()).isEqualTo("its evidence is a new error, against callers that wait");
+                .containsExactly(
+                        "dependency puma on h1",
+                        "abnormal-call PostgreSQL at 192.0.2.5:5432",
+                        "reason PostgreSQL at 192.0.2.5:5432");
+        assertThat(reasoning.getRunnerUp()).isEqualTo("puma on h1 is failing");
+        assertThat(reasoning.getLostBecause()).isEqualTo("it is on the trail, so it may be an effect");
         assertThat(reasoning.getUnseenList())
                 .contains(
                         "PostgreSQL at 192.0.2.5:5432 has no daemon on its host",
                         "no log line of puma on h2 has been read")
                 .noneMatch(text -> text.contains("puma on h1"));
-    }
-
-    @Test
-    void theManualStatesEveryRule() throws IOException {
-        String manual = Files.readString(Path.of("../docs/reference/cause-rules.md"));
-        for (Rule rule : CauseRules.ALL) {
-            assertThat(manual).contains("| `" + rule.name() + "` | " + rule.statement() + " |");
-        }
     }
 
     @Test

@@ -2,10 +2,9 @@ package io.gossamer.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.explain.Complaint;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Ranking;
-import io.gossamer.diagnosis.explain.Reach;
+import io.gossamer.diagnosis.cause.Complaint;
+import io.gossamer.diagnosis.cause.Explanation;
+import io.gossamer.diagnosis.cause.Reach;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
@@ -43,7 +42,7 @@ class SharedServerTest {
     }
 
     private Explanation rank(Complaint... complaints) {
-        return Ranking.rank(new Topology(facts), new Inquiry(0, NOW), List.of(complaints), Explanation.NONE);
+        return LocatedCauses.explain(new Topology(facts), new Inquiry(0, NOW), List.of(complaints), Explanation.NONE);
     }
 
     private static Stream<String> causesOf(String site, Explanation found) {
@@ -64,8 +63,8 @@ class SharedServerTest {
         failingBackEnd("ghost", 2368, Entity.service("blog"));
         failingBackEnd("till", 8000, Entity.service("pay"));
         Explanation found = rank(site("blog", "nginx", 500, 0), site("pay", "nginx", 500, 0));
-        assertThat(causesOf("blog", found)).containsExactly("ghost on n1 says \"Fatal\"");
-        assertThat(causesOf("pay", found)).containsExactly("till on n1 says \"Fatal\"");
+        assertThat(causesOf("blog", found)).containsExactly("ghost on n1 is failing: \"Fatal\"");
+        assertThat(causesOf("pay", found)).containsExactly("till on n1 is failing: \"Fatal\"");
     }
 
     @Test
@@ -89,7 +88,8 @@ class SharedServerTest {
         facts.add(Entity.instance("n1", "ghost"), Edge.Kind.CALLS, redis, NOW);
         facts.add(Observation.of(redis, Observation.Kind.FROZEN, 170_000, NOW + 170_000));
 
-        assertThat(causesOf("blog", rank(site("blog", "nginx", 500, 0)))).containsExactly("ghost on n1 says \"Fatal\"");
+        assertThat(causesOf("blog", rank(site("blog", "nginx", 500, 0))))
+                .containsExactly("ghost on n1 is failing: \"Fatal\"");
     }
 
     @Test
@@ -97,7 +97,7 @@ class SharedServerTest {
         failingBackEnd("orders", 8000, Entity.host("n1"));
         failingBackEnd("php-fpm8.2", 9000, Entity.host("n1"));
         assertThat(causesOf("api", rank(site("api", "HAProxy", 500, 0))))
-                .containsExactly("orders on n1 says \"Fatal\"");
+                .containsExactly("orders on n1 is failing: \"Fatal\"");
     }
 
     @Test

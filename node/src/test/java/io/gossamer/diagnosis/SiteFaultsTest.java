@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Complaint;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Locus;
-import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Complaint;
+import io.gossamer.diagnosis.cause.Explanation;
+import io.gossamer.diagnosis.cause.Locus;
 import io.gossamer.diagnosis.source.ChangeSource;
 import io.gossamer.diagnosis.source.ExporterSource;
 import io.gossamer.diagnosis.source.LinkAlertSource;
@@ -133,7 +132,7 @@ class SiteFaultsTest {
         if (!charged.isEmpty()) {
             facts.add(Observation.of(Entity.service(shop), Observation.Kind.TRACED, 0, now));
         }
-        return Ranking.rank(
+        return LocatedCauses.explain(
                         new Topology(facts),
                         new Inquiry(ONSET, now),
                         List.of(new Complaint("symptom", shop, symptom, ONSET, "errors", 1, "")),
@@ -190,15 +189,15 @@ class SiteFaultsTest {
 
     @Test
     void aServerThatWaitsForNobodyIsTheCause() throws Exception {
-        assertCause(CART_HANGS, "", "cart on n1 does not answer 20 connections from nginx on n1 in time");
+        assertCause(CART_HANGS, "", "cart on n1 does not answer in time");
     }
 
     @Test
     void aServerThatIsMerelyAskedMoreIsNot() throws Exception {
         requestsInFault = 60;
-        assertThat(explain(CART_HANGS, "").get(0).getDescription())
-                .startsWith("load on shop")
-                .endsWith("mostly for GET /search from 192.0.2.7; cart on n1 is overloaded");
+        CauseSuspect cause = explain(CART_HANGS, "").getFirst();
+        assertThat(cause.getDescription()).isEqualTo("too much load on nginx on n1");
+        assertThat(cause.getEvidence(0).getText()).endsWith("at shop, mostly for GET /search from 192.0.2.7.");
     }
 
     @Test
@@ -206,7 +205,7 @@ class SiteFaultsTest {
         assertCause(
                 CART_HANGS + "flows { callers: 'cart' address: '192.0.2.1' port: 443 unanswered: 4 }",
                 "Worker failed",
-                "192.0.2.1:443 takes no connections from cart on n1");
+                "192.0.2.1:443 takes no connections");
     }
 
     @Test
@@ -214,7 +213,7 @@ class SiteFaultsTest {
         assertCause(
                 HEALTHY.replace("port: 3306 }", "port: 3307 }"),
                 "MySQL: Connection refused",
-                "MariaDB on n1 no longer listens on 0.0.0.0:3306");
+                "MariaDB on n1 no longer listens on 0.0.0.0:3306, since 13:46:38 UTC");
     }
 
     @Test
@@ -226,10 +225,11 @@ class SiteFaultsTest {
                 (matchers, from, to, visitor) ->
                         visitor.accept(Labels.of("__name__", "mysql_threads_connected"), samples)));
         CauseSuspect cause = explain(HEALTHY, "mysqli: Too many connections").get(0);
-        assertThat(cause.getDescription()).isEqualTo("MariaDB on n1 fails with \"mysqli: Too many connections\"");
+        assertThat(cause.getDescription())
+                .isEqualTo("MariaDB on n1 is at a limit: cart on n1 logs \"mysqli: Too many connections\"");
         assertThat(cause.getEvidenceList())
                 .map(CauseSuspect.Evidence::getText)
-                .contains("mysql_threads_connected of MariaDB on n1 rose from 5 to 151.");
+                .contains("MariaDB on n1: mysql_threads_connected is 151, usually 5.");
     }
 
     @Test
@@ -249,7 +249,7 @@ class SiteFaultsTest {
     @Test
     void aLogGivesTheReasonThatSpansLack() throws Exception {
         charged = List.of(charge("HTTP 500", Entity.endpoint("n1", "127.0.0.1", 8000), Locus.Nature.FAILING));
-        assertCause(HEALTHY, "The licence has expired", "cart on n1 says \"The licence has expired\"");
+        assertCause(HEALTHY, "The licence has expired", "cart on n1 is failing: \"The licence has expired\"");
     }
 
     @Test
@@ -263,7 +263,7 @@ class SiteFaultsTest {
         assertCause(
                 CART_HANGS + "cores: 4 instances { name: 'xz' cpu_cores: 3.6 }",
                 "",
-                "xz on n1 uses 90% of its host's CPU, which slows cart on n1");
+                "xz on n1 takes its host's processors");
     }
 
     @Test
@@ -278,7 +278,7 @@ class SiteFaultsTest {
         assertCause(
                 CART_HANGS + "flows { callers: 'cart' address: '192.0.2.53' port: 53 lookups: 4 }",
                 "",
-                "the DNS server 192.0.2.53:53 does not answer the lookups of cart on n1");
+                "name lookups fail at 192.0.2.53:53");
     }
 
     @Test
@@ -292,18 +292,11 @@ class SiteFaultsTest {
         assertCause(
                 HEALTHY.replace("name: 'cart'", "name: 'cart' started_millis: " + ONSET),
                 "",
-                "cart on n1 is in trouble after a restart");
+                "a change of cart on n1; cart on n1 started");
     }
 
     @Test
-    void aWarningThatComesWithEachRefusalIsItsReason() throws Exception {
-        statusInFault = 404;
-        requestsInFault = 1;
-        assertCause(HEALTHY, "Primary script unknown", "cart on n1 says \"Primary script unknown\"");
-    }
-
-    @Test
-    void aRareWarningIsNot() throws Exception {
+    void aWarningIsNoCause() throws Exception {
         assertThat(explain(HEALTHY, "Primary script unknown")).isEmpty();
     }
 
@@ -320,13 +313,13 @@ class SiteFaultsTest {
         assertCause(
                 CART_HANGS + "flows { callers: 'cart' address: '192.0.2.2' port: 5432 waiting: 5 }",
                 "",
-                "the link n1 ↔ n2 holds up calls to n2:5432: 20% loss");
+                "the link n1 ↔ n2 loses or delays packets");
     }
 
     @ParameterizedTest
     @CsvSource({
         "timed out connecting, 0, blocked",
-        "timed out waiting for a response, 40, saturated",
+        "timed out waiting for a response, 40, no_answer",
         "timed out waiting for a response, 0, ''",
         "certificate has expired, 0, certificate"
     })
@@ -353,10 +346,7 @@ class SiteFaultsTest {
                 .forEach(name ->
                         facts.add(Observation.of(Entity.instance("n1", name), Observation.Kind.CHANGED, ONSET, ONSET)
                                 .quoting(name + ".conf changed"))));
-        assertCause(
-                HEALTHY,
-                "",
-                "nginx on n1 is in trouble after a change, and answers GET /search with status 500; nginx.conf changed");
+        assertCause(HEALTHY, "", "a change of nginx on n1; nginx.conf changed");
     }
 
     @Test
@@ -374,13 +364,13 @@ class SiteFaultsTest {
     @ValueSource(strings = {"Lost connection to clamd", "localhost:3310 closed the connection"})
     void aFailedCallNamesAServerThatNoCatalogueKnows(String line) throws Exception {
         healthy = WITH_SCANNER;
-        assertCause(WITH_SCANNER, line, "clamd on n1 fails the calls of cart on n1, which says \"" + line + '"');
+        assertCause(WITH_SCANNER, line, "clamd on n1 is failing: cart on n1 logs \"" + line + '"');
     }
 
     @Test
     void anErrorOfItsOwnMayContainTheNameOfAServer() throws Exception {
         healthy = WITH_SCANNER;
-        assertCause(WITH_SCANNER, "No setting for clamd", "cart on n1 says \"No setting for clamd\"");
+        assertCause(WITH_SCANNER, "No setting for clamd", "cart on n1 is failing: \"No setting for clamd\"");
     }
 
     @ParameterizedTest
@@ -395,7 +385,7 @@ class SiteFaultsTest {
     void aCalleeThatBeginsToComplainTooIsTheCause() throws Exception {
         healthy = WITH_SCANNER;
         lineOfScanner = "Signatures are corrupt";
-        assertCause(WITH_SCANNER, "Upload failed", "clamd on n1 says \"Signatures are corrupt\"");
+        assertCause(WITH_SCANNER, "Upload failed", "clamd on n1 is failing: \"Signatures are corrupt\"");
     }
 
     @Test
@@ -405,16 +395,9 @@ class SiteFaultsTest {
     }
 
     @Test
-    void oneOfTwoServersOfOneNameEnds() throws Exception {
-        String running = HEALTHY.replace("name: 'cart'", "name: 'cart' started_millis: 1");
-        healthy = running.replace("port: 8000 } }", "port: 8000 } listeners { address: '127.0.0.1' port: 8001 } }");
-        assertCause(running, "", "cart on n1 no longer listens on 127.0.0.1:8001");
-    }
-
-    @Test
     void itDoesNotExplainAnErrorThatGivesItsReason() throws Exception {
         healthy += MANAGER;
-        assertCause(HEALTHY, "The licence has expired", "cart on n1 says \"The licence has expired\"");
+        assertCause(HEALTHY, "The licence has expired", "cart on n1 is failing: \"The licence has expired\"");
     }
 
     @Test
@@ -443,7 +426,7 @@ class SiteFaultsTest {
         assertCause(WITH_SCANNER + """
                         flows { callers: 'nginx' address: '127.0.0.1' port: 8000 waiting: 20 }
                         flows { callers: 'clamd' address: '127.0.0.1' port: 3306 waiting: 1 }
-                        """, "", "cart on n1 does not answer 20 connections from nginx on n1 in time");
+                        """, "", "cart on n1 does not answer in time");
     }
 
     @Test
@@ -467,7 +450,7 @@ class SiteFaultsTest {
                 .map(CauseSuspect::getDescription)
                 .singleElement()
                 .asString()
-                .endsWith("; export on n1 holds 40 of its 60 connections");
+                .endsWith("; export on n1 holds 40 of its connections");
     }
 
     @Test
@@ -480,7 +463,7 @@ class SiteFaultsTest {
                 .map(CauseSuspect::getDescription)
                 .singleElement()
                 .asString()
-                .endsWith("; billing or export on n1 holds 40 of its 60 connections");
+                .endsWith("; billing or export on n1 holds 40 of its connections");
     }
 
     @ParameterizedTest
@@ -492,7 +475,7 @@ class SiteFaultsTest {
 
     @Test
     void aDeletedLineIsNoLongerQuoted() throws Exception {
-        assertCause(HEALTHY, "Bad card 4111", "cart on n1 says \"Bad card 4111\"");
+        assertCause(HEALTHY, "Bad card 4111", "cart on n1 is failing: \"Bad card 4111\"");
         sources.logs.forget((origin, nanos) -> nanos >= ONSET * 1_000_000);
         assertThat(sources.read(TopologyRequest.newBuilder()
                                 .setOnsetAgeMillis(now - ONSET)
@@ -505,8 +488,9 @@ class SiteFaultsTest {
     @Test
     void aCrashLoopThatNoSampleCatchesShowsInTheLog() throws Exception {
         assertThat(explain(HEALTHY.replaceAll(".*'cart'.*", ""), "ImportError: no module named qrbill"))
-                .map(CauseSuspect::getDescription)
-                .containsExactly("cart on n1 keeps restarting after saying \"ImportError: no module named qrbill\"");
+                .singleElement()
+                .returns("cart on n1 has stopped", CauseSuspect::getDescription)
+                .satisfies(cause -> assertThat(cause.getEvidence(1).getText()).contains("no module named qrbill"));
     }
 
     @Test
@@ -514,7 +498,7 @@ class SiteFaultsTest {
         assertCause(
                 HEALTHY,
                 "INFO starting\nTraceback (most recent call last):\n  File \"cart.py\", line 3\nKeyError: 'width'",
-                "cart on n1 says \"KeyError: 'width'\"");
+                "cart on n1 is failing: \"KeyError: 'width'\"");
     }
 
     @Test
@@ -525,7 +509,7 @@ class SiteFaultsTest {
 
         assertThat(explain(looping, ""))
                 .map(CauseSuspect::getDescription)
-                .containsExactly("Redis on n1 keeps restarting");
+                .containsExactly("Redis on n1 ends soon after each start, since 13:46:52 UTC");
     }
 
     @Test
@@ -548,14 +532,13 @@ class SiteFaultsTest {
         assertCause(
                 healthy,
                 "dial tcp: lookup db.test: no such host",
-                "unbound on n1 does not resolve db.test for cart on n1; unbound.conf changed");
+                "name lookups fail at unbound on n1: cart on n1 logs \"dial tcp: lookup db.test: no such host\"; unbound.conf changed");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "'', cart on n1 is in trouble after a reload",
-        "MySQL error: Unknown column, its workers had just been replaced",
-        "MySQL error: Access denied, MariaDB on n1 fails"
+        "'', a change of cart on n1; cart replaced its workers",
+        "MySQL error: Unknown column, cart on n1 is failing: \"MySQL error: Unknown column\"; cart replaced"
     })
     void newWorkersCountAsARelease(String line, String expected) throws Exception {
         addChange(Change.newBuilder()

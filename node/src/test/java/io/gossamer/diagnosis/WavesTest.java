@@ -2,8 +2,8 @@ package io.gossamer.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.StateMoment;

@@ -2,7 +2,7 @@ package io.gossamer.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.inventory.LastLines;
 import io.gossamer.storage.trace.LogEntry;
 import io.gossamer.storage.trace.Origin;

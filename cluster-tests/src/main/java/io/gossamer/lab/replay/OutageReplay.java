@@ -4,8 +4,7 @@ import io.gossamer.config.ConfigException;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
 import io.gossamer.detect.Rules;
-import io.gossamer.diagnosis.TopologyAnalysis;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.lab.stock.Notification;
 import io.gossamer.lab.stock.Recording;
 import io.gossamer.lab.stock.Truth;
@@ -44,8 +43,7 @@ public final class OutageReplay {
      * @param directory for the nodes' stores
      * @param onAnalysis is given the time and the result of each analysis
      */
-    public static List<Notification> run(
-            RecordedRun run, TopologyAnalysis.Engine engine, Path directory, BiConsumer<Long, Explanation> onAnalysis)
+    public static List<Notification> run(RecordedRun run, Path directory, BiConsumer<Long, Explanation> onAnalysis)
             throws IOException {
         Truth truth = run.truth();
         List<Recording.Frame> frames = run.frames();
@@ -68,8 +66,7 @@ public final class OutageReplay {
             }
             boolean traced = frames.stream().anyMatch(frame -> frame.type() == Recording.Type.TRACES);
             nodes.values().forEach(node -> node.storesHostLogs = traced);
-            ReplayedLeader leader =
-                    new ReplayedLeader(List.copyOf(nodes.values()), changes.values(), defaults, engine, clock);
+            ReplayedLeader leader = new ReplayedLeader(List.copyOf(nodes.values()), changes.values(), defaults, clock);
             leader.excuses.read(frames);
             Queue<Reachability> outages = outages(frames);
             long tickMillis = clock.unixMillis;

@@ -2,7 +2,7 @@ package io.gossamer.lab.replay;
 
 import io.gossamer.diagnosis.Evidence;
 import io.gossamer.diagnosis.MeshInfrastructure;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.diagnosis.sample.LocalSampler;
 import io.gossamer.diagnosis.sample.Sampler;
 import io.gossamer.diagnosis.spans.Baseline;

@@ -18,7 +18,7 @@ import io.gossamer.diagnosis.BackgroundAnalyst;
 import io.gossamer.diagnosis.DiagnosisConfig;
 import io.gossamer.diagnosis.LiveAnalysis;
 import io.gossamer.diagnosis.TopologyAnalysis;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.diagnosis.incident.CauseDetector;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.lab.stock.Notification;
@@ -75,12 +75,7 @@ final class ReplayedLeader {
     private final ReplayedMesh mesh;
     private long index;
 
-    ReplayedLeader(
-            List<ReplayedNode> nodes,
-            Collection<Change> changes,
-            GossamerConfig settings,
-            TopologyAnalysis.Engine engine,
-            Clock clock) {
+    ReplayedLeader(List<ReplayedNode> nodes, Collection<Change> changes, GossamerConfig settings, Clock clock) {
         this.nodes = nodes;
         this.clock = clock;
         ServiceAlertConfig config = settings.section(ServiceAlertConfig.SECTION);
@@ -92,7 +87,7 @@ final class ReplayedLeader {
                 () -> config,
                 monitor,
                 () -> new ReplayedEvidence(nodes, changes),
-                new TopologyAnalysis(clock, state::view, monitor, mesh, engine));
+                new TopologyAnalysis(clock, state::view, monitor, mesh));
         analyst = new BackgroundAnalyst(analysis, clock, () -> config, analyses::add, examples -> {});
         CauseDetector incidents = new CauseDetector(
                 analyst,

@@ -14,7 +14,7 @@ import io.gossamer.control.ControlState;
 import io.gossamer.control.ControlView;
 import io.gossamer.control.StateTime;
 import io.gossamer.diagnosis.DiagnosisConfig;
-import io.gossamer.diagnosis.explain.Explanation;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.diagnosis.incident.Analyst;
 import io.gossamer.diagnosis.incident.CauseDetector;
 import io.gossamer.diagnosis.incident.Findings;

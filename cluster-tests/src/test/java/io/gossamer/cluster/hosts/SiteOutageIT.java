@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
 import io.gossamer.cluster.Await;
-import io.gossamer.diagnosis.TopologyAnalysis;
-import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.lab.replay.OutageReplay;
 import io.gossamer.lab.replay.RecordedRun;
 import io.gossamer.lab.stock.OutageJudge;
@@ -81,9 +79,9 @@ class SiteOutageIT {
                                             .containsAll(List.of("target_down", "service_errors"))));
             assertThat(host.run("/mnt/gossamer/bin/gossamer diagnose"))
                     .contains("MariaDB on web does not answer")
-                    .containsPattern("mysql_\\w+ of MariaDB on web rose");
+                    .containsPattern("MariaDB on web: mysql_\\w+ is \\d+, usually");
             assertThat(host.run("/mnt/gossamer/bin/gossamer diagnose --why"))
-                    .contains("→ MariaDB on web: ", "(waits-for)");
+                    .contains("→ MariaDB on web: ", "(abnormal-call)");
             assertThat(host.run("/mnt/gossamer/bin/gossamer alerts why shop"))
                     .contains(
                             "requests failed in the last 1m",
@@ -120,11 +118,8 @@ class SiteOutageIT {
             Files.write(
                     directory.resolve(file), Base64.getMimeDecoder().decode(host.run("base64 /mnt/incident/" + file)));
         }
-        return OutageJudge.pages(OutageReplay.run(
-                        RecordedRun.read(new Recording(directory)),
-                        TopologyAnalysis.Engine.of(CauseRules.ALL),
-                        directory,
-                        (atMs, found) -> {}))
+        return OutageJudge.pages(
+                        OutageReplay.run(RecordedRun.read(new Recording(directory)), directory, (atMs, found) -> {}))
                 .stream()
                 .map(page -> page.alert().getSummary())
                 .toList();

@@ -2,8 +2,6 @@ package io.gossamer.lab.replay;
 
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.config.GossamerConfig;
-import io.gossamer.diagnosis.TopologyAnalysis;
-import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.lab.stock.Notification;
 import io.gossamer.lab.stock.Recording;
 import io.gossamer.proto.AlertRecord;
@@ -74,8 +72,7 @@ final class LoggedSites implements AutoCloseable {
                 clock,
                 (sender, port) -> () -> ServiceHealthReport.Silence.Process.PROCESS_UNKNOWN,
                 change -> {});
-        leader = new ReplayedLeader(
-                List.of(node), List.of(), defaults, TopologyAnalysis.Engine.of(CauseRules.ALL), clock);
+        leader = new ReplayedLeader(List.of(node), List.of(), defaults, clock);
     }
 
     Route add(String site, String method, String path, int perSecond) {

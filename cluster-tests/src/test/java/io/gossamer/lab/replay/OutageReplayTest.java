@@ -2,8 +2,6 @@ package io.gossamer.lab.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.TopologyAnalysis;
-import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.lab.replay.variation.Trial;
 import io.gossamer.lab.replay.variation.Variation;
 import io.gossamer.lab.replay.variation.VariationScore;
@@ -126,11 +124,7 @@ class OutageReplayTest {
     }
 
     private List<Notification> replay(Trial trial) throws IOException {
-        return OutageReplay.run(
-                trial.run(),
-                TopologyAnalysis.Engine.of(CauseRules.ALL),
-                Files.createTempDirectory(directory, "stores"),
-                (atMs, found) -> {});
+        return OutageReplay.run(trial.run(), Files.createTempDirectory(directory, "stores"), (atMs, found) -> {});
     }
 
     private static void assertOnlyKnownMisses(VariationScore score, Variation variation, List<Trial> trials)

@@ -97,10 +97,19 @@ final class SightingChecks {
             case BUSY -> risen(Gauge.CORES);
             case HOGS -> risen(Gauge.HOST_SHARE);
             case FAILING -> risen(Gauge.FAILED_REQUESTS);
-            case SURGE -> risen(Gauge.REQUESTS);
+            case SURGE -> surge();
             case STEP -> risen(Gauge.SERIES);
             default -> Optional.empty();
         };
+    }
+
+    /** A server may have several sites. */
+    private Optional<Finding> surge() {
+        String site = seen.entity().label();
+        return risen(
+                Gauge.REQUESTS,
+                (site.equalsIgnoreCase(subject.getName()) ? "" : ", at " + site)
+                        + (seen.quotation().isEmpty() ? "" : ", mostly " + seen.quotation()));
     }
 
     /** A new address matters only while the old one is still called. */

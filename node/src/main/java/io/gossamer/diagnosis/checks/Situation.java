@@ -21,7 +21,8 @@ import java.util.stream.Stream;
 public record Situation(
         Neighbours neighbours, Inquiry inquiry, long startMillis, List<Finding> findings, List<Call> healthy) {
 
-    public static Situation of(Neighbours neighbours, List<PairCalls> measured, Inquiry inquiry) {
+    public static Situation of(Neighbours neighbours, Inquiry inquiry) {
+        List<PairCalls> measured = neighbours.topology().calls;
         long startMillis = measured.stream()
                 .mapToLong(pair -> inquiry.nowMillis() - Math.round(1e3 * pair.seconds()))
                 .min()

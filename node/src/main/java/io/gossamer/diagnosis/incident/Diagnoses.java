@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis.incident;
 
 import io.gossamer.alerting.paging.Paging;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Reach;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Reach;
 import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.diagnosis.locate.Proof;
 import io.gossamer.diagnosis.track.Diagnosis;

@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.incident;
 
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Reach;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Explanation;
+import io.gossamer.diagnosis.cause.Reach;
 import io.gossamer.diagnosis.locate.Located;
 import io.gossamer.proto.AlertRecord;
 import java.util.HashMap;

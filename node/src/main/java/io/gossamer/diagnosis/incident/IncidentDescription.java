@@ -2,9 +2,9 @@ package io.gossamer.diagnosis.incident;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.paging.Paging;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.diagnosis.locate.Located;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.incident;
 
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.diagnosis.locate.Located;
 import io.gossamer.diagnosis.render.CauseText;
 import io.gossamer.diagnosis.render.Page;

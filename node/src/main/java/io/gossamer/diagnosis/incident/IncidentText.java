@@ -2,8 +2,8 @@ package io.gossamer.diagnosis.incident;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.rule.CausePlan;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.model.Finding;
 import io.gossamer.model.NodeId;

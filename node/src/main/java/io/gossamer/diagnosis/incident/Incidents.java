@@ -3,7 +3,7 @@ package io.gossamer.diagnosis.incident;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.detect.FirstStep;
 import io.gossamer.detect.Runbook;
-import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.cause.Cause;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
 import io.gossamer.proto.CauseSuspect;

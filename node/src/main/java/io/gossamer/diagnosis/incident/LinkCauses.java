@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.incident;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.services.ServiceRule;

@@ -6,7 +6,7 @@ import io.gossamer.alerting.rule.CausePlan;
 import io.gossamer.alerting.rule.QueryAlerts;
 import io.gossamer.control.ControlView;
 import io.gossamer.detect.Rules;
-import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.cause.Cause;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;

@@ -2,7 +2,7 @@ package io.gossamer.diagnosis.incident;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.config.RuleNames;
-import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.cause.Cause;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.topology.Product;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.incident;
 
 import io.gossamer.alerting.rule.CausePlan;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Locus;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Locus;
 import io.gossamer.diagnosis.locate.Mechanism;
 import io.gossamer.diagnosis.locate.Proof;
 import io.gossamer.proto.AlertRecord;

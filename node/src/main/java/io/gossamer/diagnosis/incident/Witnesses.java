@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.incident;
 
 import io.gossamer.detect.Rules;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;

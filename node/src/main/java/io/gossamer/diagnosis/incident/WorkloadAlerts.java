@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.incident;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.cause.Cause;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.TrackedCause;

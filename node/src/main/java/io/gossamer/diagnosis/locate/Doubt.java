@@ -11,6 +11,8 @@ public enum Doubt {
     NOT_SAMPLED,
     /** A change alone explains only failures that outlast it. */
     ONLY_TIMING,
+    /** Its message is far rarer than the failures. */
+    RARE,
     /** The bad requests have traces, and those do not lead there. */
     NOT_TRACED
 }

@@ -38,6 +38,11 @@ public final class Locate {
     /** Sockets are sampled every 10 s, and logs and counts lag a little. */
     private static final long GUESS_MILLIS = 30_000;
 
+    /** Logs are sampled, so this many lines can stand for any number of failed requests. */
+    private static final int SAMPLED_LINES = 50;
+
+    private static final int FAILURES_PER_LINE_MAX = 20;
+
     private final Situation situation;
     private final Neighbours neighbours;
     private final Trouble trouble;
@@ -95,7 +100,8 @@ public final class Locate {
             // Many a program exits when its database is gone.
             return Stream.concat(behind.stream(), beside.stream())
                     .filter(reason -> reason.isAtLeast(Proof.STATE)
-                            && reason.sinceMillis() < own.get().sinceMillis())
+                            && reason.sinceMillis()
+                                    < own.get().sinceMillis() + (own.get().is(Mechanism.CRASHED) ? SLACK_MILLIS : 0))
                     .findFirst()
                     .or(() -> own);
         }
@@ -270,6 +276,7 @@ public final class Locate {
                 .flatMap(finding -> Signs.ofSubject(finding).stream()
                         .map(mechanism -> Reason.of(
                                 finding instanceof Finding.Down ? finding.subject() : component, mechanism, finding)))
+                .map(this::unlessRare)
                 .map(reason -> Signs.isOfOneConnection(reason.proof())
                                 || (trouble.kind() == Trouble.Kind.LATENCY && reason.is(Mechanism.ERROR))
                         ? reason.with(Doubt.NOT_AWAITED)
@@ -285,6 +292,19 @@ public final class Locate {
                 .flatMap(reasons -> reasons)
                 .map(reason -> reason.after(trigger))
                 .max(STRENGTH);
+    }
+
+    /** An error is the reason only if its count fits the failures. */
+    private Reason unlessRare(Reason reason) {
+        double lines = reason.proof().weight();
+        return reason.is(Mechanism.ERROR)
+                        && lines < SAMPLED_LINES
+                        && neighbours.starts.stream()
+                                .flatMap(this::of)
+                                .anyMatch(failures -> Signs.is(failures, Gauge.FAILED_REQUESTS)
+                                        && failures.weight() > FAILURES_PER_LINE_MAX * lines)
+                ? reason.with(Doubt.RARE)
+                : reason;
     }
 
     private boolean explainsAlone(Finding.Changed change) {

@@ -48,7 +48,10 @@ public record Located(Situation situation, Optional<Reason> reason, Optional<Rea
         return situation.findings().stream()
                 .filter(finding ->
                         finding instanceof Finding.Locked && finding.subject().equals(server))
-                .max(Comparator.comparingDouble(Finding::weight).thenComparingLong(lock -> -lock.sinceMillis()))
+                .max(Comparator.comparingDouble(Finding::weight)
+                        .thenComparing(lock ->
+                                lock.sinceMillis() >= situation.inquiry().earliestMillis() - Locate.BEFORE_MILLIS)
+                        .thenComparingLong(lock -> -lock.sinceMillis()))
                 .or(() -> situation.crowdAt(server));
     }
 }

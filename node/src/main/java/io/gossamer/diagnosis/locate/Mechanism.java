@@ -26,18 +26,18 @@ public enum Mechanism {
     FULL_LINK(Proof.CONNECTION),
     /** More requests than usual saturate it. */
     LOAD(Proof.LIMIT),
-    RESTARTED(Proof.LIMIT),
     LIMIT(Proof.LIMIT),
+    /** A job holds nearly all of its connections, and far more than usual. */
+    CROWDED(Proof.LIMIT),
     /** Its calls cross a link that loses or delays packets. */
     BAD_LINK(Proof.LIMIT),
     /** It takes the processors from the programs that serve the requests. */
     HOG(Proof.LIMIT),
     NO_ANSWER(Proof.WAIT),
-    /** A job holds nearly all of its connections, and far more than usual. */
-    CROWDED(Proof.ERROR),
     ERROR(Proof.ERROR),
     /** It fails its health check or readiness probe. */
     UNREADY(Proof.ERROR),
+    RESTARTED(Proof.TIMING),
     CHANGED(Proof.TIMING),
     SATURATED(Proof.STRAIN),
     BUSY(Proof.STRAIN),

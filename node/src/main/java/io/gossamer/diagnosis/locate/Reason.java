@@ -30,6 +30,8 @@ public record Reason(
                     .isPresent())
             .thenComparingInt(reason -> reason.trail.size())
             .thenComparing(Reason::mechanism, Comparator.reverseOrder())
+            .thenComparing(reason -> !(reason.proof instanceof Finding.Logged)
+                    || reason.proof.callee().isEmpty())
             .thenComparingDouble(reason -> reason.proof.weight());
 
     static Reason of(Component culprit, Mechanism mechanism, Finding proof) {

@@ -14,6 +14,7 @@ public final class CauseText {
             case OFF_TRAIL -> "the calls on the way to it show nothing";
             case NOT_SAMPLED -> "the sockets of its host have not been sampled yet";
             case ONLY_TIMING -> "a change alone explains only failures that outlast it";
+            case RARE -> "its message is far rarer than the failures";
             case NOT_TRACED -> "the traces do not lead there";
         };
     }

@@ -13,6 +13,7 @@ import io.gossamer.diagnosis.checks.Finding;
 import io.gossamer.proto.CallPairStats;
 import io.gossamer.proto.LogPattern;
 import io.gossamer.proto.MeshSnapshot.Call;
+import io.gossamer.proto.MeshSnapshot.Component;
 import io.gossamer.proto.MeshSnapshot.State;
 import java.util.Locale;
 import java.util.Optional;
@@ -111,12 +112,17 @@ final class FindingText {
         return summary.isEmpty() ? name(changed.subject()) + " started" : summary;
     }
 
-    /** The words of a program that a finding has. */
-    static Optional<String> reason(Finding finding) {
+    /** The words that a finding has about a culprit. */
+    static Optional<String> reason(Finding finding, Component culprit) {
         return switch (finding) {
-            case Finding.Logged logged -> Optional.of(quotation(logged.pattern()));
+            case Finding.Logged logged ->
+                Optional.of((logged.subject().equals(culprit) ? "" : name(logged.subject()) + " logs ")
+                        + quotation(logged.pattern()));
             case Finding.Probed probed -> Optional.of(quote(probed.error()));
-
+            case Finding.Down down -> Optional.of(withoutStop(down.statement())).filter(text -> !text.isEmpty());
+            case Finding.Risen risen
+            when risen.gauge() == Finding.Gauge.FAILED_REQUESTS
+                    && risen.subject().equals(culprit) -> Optional.of("it answers " + risen.detail());
             case Finding.Judged judged -> Optional.of("it " + judged.statement());
             case Finding.Failing failing ->
                 Optional.of(failing.call().getNow().getCommonestError().getText())
@@ -152,10 +158,9 @@ final class FindingText {
             case CORES -> own + " uses " + number(risen.value()) + " CPU cores" + usual;
             case HOST_SHARE -> own + " uses " + percent(risen.value()) + " of its host's CPU";
             case FAILED_REQUESTS -> own + " answered " + risen.detail() + " at least " + count(value, "time");
-            case REQUESTS ->
-                own + " gets " + number(risen.value()) + " requests a second" + usual
-                        + (risen.detail().isEmpty() ? "" : ", mostly " + risen.detail());
-            case SERIES -> own + ": " + risen.detail() + " is " + number(risen.value()) + usual;
+            case REQUESTS -> own + " gets " + number(risen.value()) + " requests a second" + usual + risen.detail();
+            case SERIES ->
+                own + ": " + risen.detail() + " is " + (risen.value() >= 100 ? value : number(risen.value())) + usual;
         };
     }
 

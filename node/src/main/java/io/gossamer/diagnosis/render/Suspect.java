@@ -2,11 +2,12 @@ package io.gossamer.diagnosis.render;
 
 import static io.gossamer.diagnosis.render.Figures.name;
 
+import com.google.protobuf.util.Timestamps;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Phrases;
+import io.gossamer.diagnosis.cause.Replicas;
 import io.gossamer.diagnosis.checks.Finding;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Phrases;
-import io.gossamer.diagnosis.explain.Replicas;
 import io.gossamer.diagnosis.locate.Doubt;
 import io.gossamer.diagnosis.locate.Located;
 import io.gossamer.diagnosis.locate.Mechanism;
@@ -18,6 +19,7 @@ import io.gossamer.text.Escape;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Topology;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -26,6 +28,7 @@ import java.util.stream.Stream;
 public final class Suspect {
     private static final int EVIDENCE_MAX = 6;
     private static final int STEPS_MAX = 10;
+    private static final int LISTED_MAX = 4;
     private static final int TEXT_LENGTH_MAX = 200;
 
     private final Located located;
@@ -73,7 +76,7 @@ public final class Suspect {
                         + reason.mechanism().proof.rank() / 10.0)
                 .addAllNodes(nodes())
                 .setReasoning(reasoning());
-        Stream.of(Stream.of(reason.proof()), reason.trigger().stream(), reason.calls().reversed().stream())
+        Stream.of(Stream.of(reason.proof()), reason.trigger().stream(), ofCulprit(), reason.calls().reversed().stream())
                 .<Finding>flatMap(findings -> findings)
                 .map(finding -> CauseSuspect.Evidence.newBuilder()
                         .setSignal(signal(finding))
@@ -85,10 +88,12 @@ public final class Suspect {
         if (reason.mechanism().isWaiting() || reason.is(Mechanism.LIMIT, Mechanism.CROWDED)) {
             located.holderAt(reason.culprit()).ifPresent(holder -> addHolder(suspect, holder));
         }
-        reason.trigger()
-                .ifPresent(trigger -> suspect.addChanges(trigger.change().toBuilder()
-                        .setSummary(FindingText.summary(trigger))
-                        .setHost(trigger.subject().getNode())));
+        Stream.concat(reason.trigger().stream(), changesOnTrail())
+                .distinct()
+                .limit(LISTED_MAX)
+                .forEach(change -> suspect.addChanges(change.change().toBuilder()
+                        .setSummary(FindingText.summary(change))
+                        .setHost(change.subject().getNode())));
         String from = subject;
         for (Entity victim : path().stream()
                 .takeWhile(step -> !step.equals(culprit))
@@ -97,6 +102,34 @@ public final class Suspect {
             from = suspect.addChainBuilder().setFrom(from).setTo(victim.label()).getTo();
         }
         return suspect;
+    }
+
+    /** Its commonest message of this outage, and its exporter's greatest step. */
+    private Stream<Finding> ofCulprit() {
+        long earliestMillis = located.situation().inquiry().earliestMillis();
+        List<Finding> own = located.situation().findings().stream()
+                .filter(finding -> finding.subject().equals(reason.culprit()))
+                .sorted(Comparator.comparingDouble(finding -> -finding.weight()))
+                .toList();
+        return Stream.concat(
+                own.stream()
+                        .filter(finding -> finding instanceof Finding.Logged logged
+                                && Timestamps.toMillis(logged.pattern().getLast())
+                                        >= earliestMillis - CauseThresholds.QUIET_MILLIS)
+                        .limit(1),
+                own.stream()
+                        .filter(finding ->
+                                finding instanceof Finding.Risen risen && risen.gauge() == Finding.Gauge.SERIES)
+                        .limit(1));
+    }
+
+    /** The latest first. */
+    private Stream<Finding.Changed> changesOnTrail() {
+        return located.situation().findings().stream()
+                .filter(Finding.Changed.class::isInstance)
+                .map(Finding.Changed.class::cast)
+                .filter(change -> !change.isStart() && reason.trail().contains(change.subject()))
+                .sorted(Comparator.comparingLong(change -> -change.sinceMillis()));
     }
 
     /** Says who holds a lock or the connections, unless that is said already. */
@@ -185,7 +218,7 @@ public final class Suspect {
         String condition = stated
                 ? line(reason.proof())
                 : CauseText.of(subject, reason.mechanism().label())
-                        + FindingText.reason(reason.proof())
+                        + FindingText.reason(reason.proof(), reason.culprit())
                                 .map(words -> ": " + words)
                                 .orElse("");
         return condition
@@ -251,6 +284,26 @@ public final class Suspect {
                                         : trail.contains(rival.culprit())
                                                 ? "it is on the trail, so it may be an effect"
                                                 : "the abnormal calls do not lead there"));
+        Stream.concat(trail.stream(), located.reached().stream())
+                .flatMap(component -> unseen(component).stream())
+                .distinct()
+                .limit(LISTED_MAX)
+                .forEach(reasoning::addUnseen);
         return reasoning.build();
+    }
+
+    private Optional<String> unseen(Component component) {
+        if (!neighbours.isProgram(component)) {
+            return neighbours
+                    .entity(component)
+                    .filter(each -> each.is(Entity.Kind.ENDPOINT)
+                            && !each.isUnixSocket()
+                            && component.getNode().isEmpty())
+                    .map(any -> name(component) + " has no daemon on its host");
+        }
+        return !neighbours.isSampled(component)
+                ? Optional.of("there are too few socket samples of " + component.getNode())
+                : Optional.of("no log line of " + name(component) + " has been read")
+                        .filter(any -> !neighbours.isHeard(component));
     }
 }

@@ -85,12 +85,14 @@ public final class Neighbours {
             callees.addAll(topology.calledAs(site.symptom()));
         } else if (runsCode(entity) && !topology.isContainer(entity)) {
             // A log or a directory of settings whose program is unknown may be this one's.
-            topology.unclaimedOn(entity.node()).forEach(each -> {
-                callees.add(each.entity());
-                unclaimed
-                        .computeIfAbsent(component(entity), first -> new LinkedHashSet<>())
-                        .add(component(each.entity()));
-            });
+            topology.unclaimedOn(entity.node()).stream()
+                    .filter(each -> each.is(Kind.CHANGED) || !has(entity, Kind.LOGS))
+                    .forEach(each -> {
+                        callees.add(each.entity());
+                        unclaimed
+                                .computeIfAbsent(component(entity), first -> new LinkedHashSet<>())
+                                .add(component(each.entity()));
+                    });
         }
         Set<Component> own = dependencies.computeIfAbsent(component(entity), first -> new LinkedHashSet<>());
         callees.forEach(callee -> own.add(component(callee)));
@@ -122,7 +124,8 @@ public final class Neighbours {
                 .stream()
                 .flatMap(other -> topology.workloadNamed(author, other)
                         .map(Stream::of)
-                        .orElseGet(() -> topology.resolve(author, other).stream()))
+                        .orElseGet(() -> topology.resolve(author, other).stream())
+                        .map(server -> seen.is(Kind.REFUSED) && onlySeemsToBe(other, server) ? other : server))
                 .filter(other -> !other.equals(author) && !other.is(Entity.Kind.PRODUCT))
                 .filter(other -> !seen.is(Kind.ERROR, Kind.LIMIT)
                         || ofCall
@@ -131,6 +134,26 @@ public final class Neighbours {
                         || topology.calledBy(author).contains(other)
                         || topology.calledBy(Entity.host(author.node())).contains(other))
                 .findFirst();
+    }
+
+    /** An address that refuses connections may be a wrong one, if its server is well and is known by another name or port. */
+    private boolean onlySeemsToBe(Entity address, Entity server) {
+        List<Integer> ports = topology.listenedOn(server).stream()
+                .map(Entity::port)
+                .filter(port -> port > 0)
+                .toList();
+        return address.port() > 0
+                && (!topology.aliased(address).isEmpty() || !(ports.isEmpty() || ports.contains(address.port())))
+                && !has(Entity.host(server.node()), Kind.LOST)
+                && Stream.of(
+                                Kind.STOPPED,
+                                Kind.CLOSED,
+                                Kind.STARTED,
+                                Kind.CRASHED,
+                                Kind.HALTED,
+                                Kind.MISROUTED,
+                                Kind.UNREADY)
+                        .noneMatch(kind -> has(server, kind));
     }
 
     public Component component(Entity entity) {
@@ -232,6 +255,14 @@ public final class Neighbours {
     /** Whether its host's connections have been sampled often enough to tell who waits. */
     public boolean isSampled(Component component) {
         return has(Entity.host(component.getNode()), Kind.SAMPLED);
+    }
+
+    /** Whether its log or its spans are read. */
+    public boolean isHeard(Component program) {
+        return entity(program)
+                .filter(own -> topology.isTraced(own)
+                        || topology.about(own).stream().anyMatch(seen -> seen.is(Kind.LOGS) || seen.isMessage()))
+                .isPresent();
     }
 
     /** Whether its calls would show it if they were held up. */

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.proto.CallFailures;
 import io.gossamer.proto.CallParty;
 import io.gossamer.proto.CallWindow;

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.notify.Digest;

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.inventory.HostRule;
 import io.gossamer.inventory.LastLines;
 import io.gossamer.proto.HostCondition;

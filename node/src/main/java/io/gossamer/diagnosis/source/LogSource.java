@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.services.requests.AccessLogs;
 import io.gossamer.storage.trace.Attributes;
 import io.gossamer.storage.trace.FairCache;

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.services.requests.LoggedRequest;
 import io.gossamer.time.Clock;
 import io.gossamer.topology.Edge;

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.source;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.topology.Edge;
 import io.gossamer.topology.Entity;

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.services.SymptomLimits;
 import io.gossamer.services.requests.SpanOutcome;
 import io.gossamer.topology.Entity;

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.services.SymptomLimits;
 import io.gossamer.topology.Entity;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.topology.Entity;
 import java.util.List;
 import java.util.Optional;

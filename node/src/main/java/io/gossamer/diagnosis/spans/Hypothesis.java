@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.topology.Entity;
 import java.util.ArrayList;

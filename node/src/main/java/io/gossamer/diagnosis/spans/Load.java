@@ -1,8 +1,8 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.topology.Entity;
 import java.util.ArrayList;
 import java.util.Collections;

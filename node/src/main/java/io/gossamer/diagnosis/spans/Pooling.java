@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
+import io.gossamer.diagnosis.cause.CauseThresholds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.gossamer.diagnosis.spans;
 
-import io.gossamer.diagnosis.explain.Cause;
+import io.gossamer.diagnosis.cause.Cause;
 import io.gossamer.storage.trace.TraceId;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.ServiceId;

@@ -1,9 +1,9 @@
 package io.gossamer.diagnosis.spans;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.proto.Change;
 import io.gossamer.services.SymptomLimits;
 import io.gossamer.storage.trace.TraceId;

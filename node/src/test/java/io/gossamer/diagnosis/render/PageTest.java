@@ -28,7 +28,7 @@ class PageTest extends ShopFacts {
     private Located locate() {
         Facts received = received();
         return Locate.in(
-                Situation.of(new Neighbours(new Topology(received), victim), received.calls(), new Inquiry(ONSET, NOW)),
+                Situation.of(new Neighbours(new Topology(received), victim), new Inquiry(ONSET, NOW)),
                 new Trouble(Trouble.Kind.ERRORS, ONSET));
     }
 

@@ -2,7 +2,7 @@ package io.gossamer.diagnosis.source;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.explain.LastMinutesText;
+import io.gossamer.diagnosis.cause.LastMinutesText;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.Program;
 import io.gossamer.storage.trace.LogEntry;

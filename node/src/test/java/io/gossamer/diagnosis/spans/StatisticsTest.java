@@ -2,8 +2,8 @@ package io.gossamer.diagnosis.spans;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.explain.CauseThresholds;
-import io.gossamer.diagnosis.explain.Phrases;
+import io.gossamer.diagnosis.cause.CauseThresholds;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.telemetry.query.Templates;
 import java.util.List;

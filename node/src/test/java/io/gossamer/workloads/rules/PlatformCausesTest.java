@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import io.gossamer.config.ConfigLoader;
 import io.gossamer.core.os.Cgroups;
-import io.gossamer.diagnosis.explain.Cause;
-import io.gossamer.diagnosis.explain.Complaint;
-import io.gossamer.diagnosis.explain.Explanation;
-import io.gossamer.diagnosis.explain.Ranking;
+import io.gossamer.diagnosis.LocatedCauses;
+import io.gossamer.diagnosis.cause.Cause;
+import io.gossamer.diagnosis.cause.Complaint;
+import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.diagnosis.source.ChangeSource;
 import io.gossamer.proto.Change;
 import io.gossamer.proto.PodReport;
@@ -103,7 +103,7 @@ class PlatformCausesTest {
             port     | shop/api listens on port 8080, but the service api has targetPort 8081; shop/api had the ports of the Service api changed from 80:8080 to 80:8081
             scale    | shop/api was scaled to zero
             limit    | shop/api is throttled 71% of the time by its CPU limit of 100m
-            firewall | the path to port 80 of shop/api on n1 is blocked: it listens, but connections from shop/web on n1 are refused
+            firewall | the path to port 80 of shop/api on n1 is blocked: it refuses connections from n1
             """)
     void whatThePlatformStatesOutranksTheSockets(String fault, String cause, @TempDir Path sys) throws Exception {
         Path statistics = Files.createDirectories(
@@ -131,7 +131,7 @@ class PlatformCausesTest {
         Stream.of(local, tracker, new ChangeSource(changes)).forEach(source -> source.observe(inquiry, facts));
         Complaint complaint =
                 new Complaint("symptom", ServiceId.of("web"), Entity.service("web"), onset, "errors", 1, "");
-        assertThat(Ranking.rank(new Topology(facts), inquiry, List.of(complaint), new Explanation(List.of()))
+        assertThat(LocatedCauses.explain(new Topology(facts), inquiry, List.of(complaint), new Explanation(List.of()))
                         .causes())
                 .filteredOn(Cause::isConfident)
                 .map(found -> found.suspect().getDescription())

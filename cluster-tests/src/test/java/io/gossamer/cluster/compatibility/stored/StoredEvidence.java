@@ -2,8 +2,6 @@ package io.gossamer.cluster.compatibility.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.gossamer.diagnosis.TopologyAnalysis;
-import io.gossamer.diagnosis.explain.rules.CauseRules;
 import io.gossamer.lab.replay.OutageReplay;
 import io.gossamer.lab.replay.RecordedRun;
 import io.gossamer.lab.stock.OutageJudge;
@@ -28,8 +26,7 @@ record StoredEvidence(StoredMesh mesh, Path work) {
                 .anyMatch(frame -> frame.getLeader().getTargetsCount() > 0);
         assertThat(saved(after)).containsExactlyInAnyOrderElementsOf(saved(before));
         assertThat(after.truth().hosts()).isEqualTo(before.truth().hosts());
-        assertThat(OutageJudge.pages(OutageReplay.run(
-                        before, TopologyAnalysis.Engine.of(CauseRules.ALL), work, (atMs, found) -> {})))
+        assertThat(OutageJudge.pages(OutageReplay.run(before, work, (atMs, found) -> {})))
                 .as("the replay of the release's export")
                 .anyMatch(replayed -> replayed.alert().getSummary().contains("nginx"));
     }
