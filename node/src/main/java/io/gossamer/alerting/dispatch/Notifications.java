@@ -58,14 +58,16 @@ final class Notifications {
         List<String> late = Announcements.news(alert, record);
         if (!late.isEmpty()) {
             String victims = String.join("; ", late);
+            String loss = alert.getCause().getLoss();
+            String rest = late.contains(loss) ? summary(alert).replace("; " + loss, "") : summary(alert);
             notification
                     .addAllLateFailures(late)
                     .setCondition(summary(alert))
                     .setSummary(
                             record.getSequence() == 1
-                                    ? summary(alert).replaceFirst("\\.$", "") + "; " + victims
+                                    ? rest.replaceFirst("\\.$", "") + "; " + victims
                                     : (Announcements.isFresh(alert, record) ? "Now " : "Also, ") + victims + ". "
-                                            + summary(alert));
+                                            + rest);
         }
         if (!resolved
                 && alert.hasUnjudgedSince()

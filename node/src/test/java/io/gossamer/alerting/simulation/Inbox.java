@@ -1,5 +1,7 @@
 package io.gossamer.alerting.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.gossamer.notify.Message;
 import io.gossamer.notify.Notifier;
 import io.gossamer.notify.Notifier.Delivery;
@@ -89,6 +91,9 @@ final class Inbox implements Notifier {
             return CompletableFuture.completedFuture(Delivery.failed("status 503"));
         }
         for (AlertNotification alert : message.changed()) {
+            assertThat(alert.getSummary().replaceFirst("^(Now|Also,) ", "").split("; |\\.( |$)", -1))
+                    .as("the clauses of a summary")
+                    .doesNotHaveDuplicates();
             Entry earlier = open.remove(alert.getAlertId());
             boolean firing = Message.isFiring(alert);
             Entry entry = new Entry(
