@@ -49,15 +49,19 @@ record UnixListeners(ProcessTable table, Discovery discovery, Function<Family, S
     /** @param holders the programs that may hold it, by its user */
     Optional<Owner> ownerOf(UnixSocket listener, List<Family> holders) {
         Set<String> words = words(listener.path()).collect(Collectors.toSet());
+        Predicate<Family> ofUnit =
+                family -> isNamedAfter(listener, family.scope().unit());
         Predicate<Family> named =
-                family -> Stream.of(family.command(), family.scope().unit(), family.root().application)
+                ofUnit.or(family -> Stream.of(family.command(), family.scope().unit(), family.root().application)
                         .map(text -> text.toLowerCase(Locale.ROOT).split("[^a-z]", 2)[0])
-                        .anyMatch(words::contains);
+                        .anyMatch(words::contains));
         List<Family> likely = preferring(preferring(holders, named), family -> !isProxy(family));
         boolean sole = likely.size() == 1 && (holders.size() == 1 || listener.uid() > 0);
         // With socket activation, the listener belongs to init, and its server runs as another user.
-        if (listener.uid() <= 0 && likely.stream().noneMatch(named)) {
-            likely = Stream.concat(discovery.families().stream().filter(named), likely.stream())
+        if (listener.uid() <= 0) {
+            Predicate<Family> wanted = likely.stream().noneMatch(named) ? named : ofUnit;
+            likely = Stream.concat(discovery.families().stream().filter(wanted), likely.stream())
+                    .distinct()
                     .toList();
         }
         likely = preferring(likely, named);
@@ -66,9 +70,17 @@ record UnixListeners(ProcessTable table, Discovery discovery, Function<Family, S
         List<Family> told = best(likely, family -> mentions(family, listener, words));
         boolean byArguments = told.size() < likely.size();
         likely = preferring(told, family -> family.members().size() > 1);
+        // A command that the server runs, such as sendmail, is in its unit too.
+        likely = likely.stream().allMatch(ofUnit) ? best(likely, family -> -family.root().startTicks) : likely;
         return likely.stream().map(name).distinct().count() == 1
                 ? Optional.of(new Owner(likely.get(0), sole || byArguments || named.test(likely.get(0))))
                 : Optional.empty();
+    }
+
+    /** Whether the file or its directory has the name of a service. */
+    private static boolean isNamedAfter(UnixSocket listener, String unit) {
+        return Stream.of(listener.path().split("/", -1))
+                .anyMatch(part -> unit.equals(part.replaceFirst("\\.sock(et)?$", "") + ".service"));
     }
 
     private long mentions(Family family, UnixSocket listener, Set<String> words) {

@@ -59,6 +59,18 @@ class UnixServersTest {
     }
 
     @Test
+    void aSocketThatRootOpensForAServiceIsNotThatOfACommandWhichTheServiceRuns() throws IOException {
+        host.process(100, "rt-server.fcgi", 33, "/system.slice/rt5-fcgi.service");
+        host.process(200, "cron", 0, "/system.slice/cron.service");
+        host.process(300, "agetty", 0, "/system.slice/getty.service");
+        listen("/var/run/rt5-fcgi.sock", 0);
+        assertThat(sample()).containsExactly("rt-server.fcgi listening /var/run/rt5-fcgi.sock");
+
+        host.process(400, "exim4", 0, "/system.slice/rt5-fcgi.service");
+        assertThat(sample()).containsExactly("rt-server.fcgi listening /var/run/rt5-fcgi.sock");
+    }
+
+    @Test
     void controlSocketsAndThoseOfServersWithAPortAddNoServer() throws IOException {
         host.process(100, "dockerd", 0, "/system.slice/docker.service");
         listen("/run/docker.sock", 0);
