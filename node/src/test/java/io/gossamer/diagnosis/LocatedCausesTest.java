@@ -132,4 +132,15 @@ class LocatedCausesTest extends ShopFacts {
         assertThat(cause.getReasoning().getRunnerUp()).isEqualTo("shop on web1 is failing");
         assertThat(cause.getChainList()).map(CauseSuspect.Step::getTo).containsExactly("shop on web1", "nginx on web1");
     }
+
+    @Test
+    void aFullDiskIsNotTheFaultOfAServerThatNoFailingCallLeadsTo() {
+        Entity cache = Entity.instance("web1", "memcached");
+        facts.add(cache, Edge.Kind.LISTENS_ON, Entity.endpoint("web1", "0.0.0.0", 11_211), NOW);
+        facts.add(SHOP, Edge.Kind.CALLS, cache, NOW);
+        facts.add(Observation.of(Entity.host("web1"), Kind.SHORTAGE, ONSET, NOW).quoting("/srv on web1 is full"));
+        failing(PROXY, SHOP, "500", "");
+
+        assertThat(verdict()).isEqualTo("high limit shop on web1");
+    }
 }

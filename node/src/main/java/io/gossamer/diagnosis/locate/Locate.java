@@ -92,6 +92,9 @@ public final class Locate {
         List<Reason> beside = neighbours.dependenciesOf(component).stream()
                 .filter(callee -> !abnormal.containsKey(callee) && !situation.clears(component, callee))
                 .flatMap(callee -> explain(callee)
+                        // A shortage of their own host is no sign of this callee.
+                        .filter(reason -> !(reason.proof() instanceof Finding.Shortage
+                                && reason.proof().subject().equals(Finding.host(component.getNode()))))
                         .filter(reason -> beganWithTrouble(reason, neighbours.surelyCalls(component, callee)))
                         .map(reason -> beside(component, callee, reason).behind(component))
                         .stream())

@@ -31,8 +31,8 @@ public final class LiveCalls {
                         LinkedHashMap::new,
                         Collectors.toList()));
         return byEnds.entrySet().stream()
-                .filter(each -> !neighbours.isOfOtherSite(each.getKey().getCaller())
-                        && !neighbours.isOfOtherSite(each.getKey().getCallee()))
+                .filter(each -> !neighbours.isForeign(each.getKey().getCaller())
+                        && !neighbours.isForeign(each.getKey().getCallee()))
                 .map(each -> call(each.getKey(), each.getValue(), byEnds))
                 .toList();
     }

@@ -214,9 +214,13 @@ public final class Neighbours {
                 .isPresent();
     }
 
-    /** Whether only other sites of the victim's server reach it. */
-    boolean isOfOtherSite(Component upstream) {
-        return ofOtherSites.contains(upstream);
+    /** Whether it belongs to another application: by its namespace, or because only other sites of the victim's server reach it. */
+    boolean isForeign(Component component) {
+        return ofOtherSites.contains(component)
+                || (!dependencies.containsKey(component)
+                        && starts.stream()
+                                .anyMatch(start ->
+                                        WorkloadName.areOfTwoNamespaces(start.getName(), component.getName())));
     }
 
     /** Whether calls of its host whose program is unknown may be its own. */

@@ -234,7 +234,7 @@ public final class CallSource implements Source {
                 endpoint(calls.callee()),
                 Kind.WAITS,
                 "keeps " + CallJudge.nameOf(calls.caller()) + " waiting " + describe(waited),
-                (int) Math.ceil(waited.perSecond()),
+                (int) Math.max(1, Math.round(waited.perSecond())),
                 nowMillis);
     }
 

@@ -165,4 +165,15 @@ class PageTest extends ShopFacts {
             assertThat(page().getComponentsList()).containsExactlyInAnyOrder("nginx on web1", name + " on web1");
         }
     }
+
+    @Test
+    void theCallsOfAnotherProjectAreNotOnThePage() {
+        victim = Entity.instance("web1", "one/web");
+        Entity api = Entity.instance("web1", "one/api");
+        facts.add(victim, Edge.Kind.CALLS, api, NOW);
+        failing(victim, api, "500", "");
+        failing(Entity.dependency("clients outside the mesh"), Entity.instance("web1", "two/web"), "404", "");
+
+        assertThat(page().getComponentsList()).containsExactly("one/web on web1", "one/api on web1");
+    }
 }

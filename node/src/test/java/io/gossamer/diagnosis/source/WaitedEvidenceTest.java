@@ -68,6 +68,19 @@ class WaitedEvidenceTest {
     }
 
     @Test
+    void oneCallThatWaitsAllTheTimeCountsAsOne() {
+        waitsAfter(100, 50, 0);
+        waitsAfter(60, 48, 2);
+        Facts facts = new Facts();
+        source.observe(new Inquiry(millis - 60_000, millis), facts);
+
+        assertThat(facts.observations())
+                .filteredOn(seen -> seen.is(Observation.Kind.WAITS))
+                .singleElement()
+                .returns(1.0, Observation::value);
+    }
+
+    @Test
     void oneSlowQueryInFiftyIsEvidence() {
         assertThat(waitsAfter(100, 50, 0)).isEmpty();
 
