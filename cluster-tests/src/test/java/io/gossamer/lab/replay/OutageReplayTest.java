@@ -137,7 +137,8 @@ class OutageReplayTest {
         assertThat(score.misses().stream().map(VariationScore.Miss::name).distinct())
                 .as("known-misses.txt against %s", score.misses())
                 .containsExactlyInAnyOrderElementsOf(Files.readAllLines(LIBRARY.resolve("known-misses.txt")).stream()
-                        .filter(line -> scored.contains(line.replaceFirst(" (resolution|clause)$", "")))
+                        .filter(line -> scored.contains(line.replaceFirst(" (resolution|clause)$", ""))
+                                || line.equals(variation.word() + " " + trials.getFirst().run().truth().application() + " outside-scenarios"))
                         .toList());
     }
 }
