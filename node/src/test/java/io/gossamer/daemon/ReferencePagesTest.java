@@ -13,10 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -30,6 +33,12 @@ import picocli.CommandLine;
 @Tag("daemons")
 @Tag("smoke")
 class ReferencePagesTest {
+    /** An option in a command's help, with the lines that continue its description. */
+    private static final Pattern OPTION = Pattern.compile("(?m)^(?: {2}-\\w, | {6})--.*\\n(?: {7}.*\\n)*");
+
+    /** An option that so many commands describe alike is listed once. */
+    private static final int SHARED_FROM = 6;
+
     @TempDir
     static Path directory;
 
@@ -56,10 +65,25 @@ class ReferencePagesTest {
                 .flatMap(ReferencePagesTest::withSubcommands)
                 .map(command -> "\n## " + command.getCommandSpec().qualifiedName() + "\n\n" + help(command))
                 .collect(Collectors.joining());
-        check(
-                "commands",
-                "Commands",
-                "A command that is listed under a group can also be run without it.\n\n" + help(root) + sections);
+        Map<String, List<String>> shared = OPTION.matcher(sections)
+                .results()
+                .map(MatchResult::group)
+                .collect(Collectors.groupingBy(ReferencePagesTest::words, LinkedHashMap::new, Collectors.toList()));
+        shared.values().removeIf(uses -> uses.size() < SHARED_FROM);
+        String once = shared.values().stream().map(List::getFirst).collect(Collectors.joining());
+        String own = OPTION.matcher(sections).replaceAll(hit -> shared.containsKey(words(hit.group())) ? "" : "$0");
+        // Subcommands have sections of their own.
+        own = own.replaceAll("(?m)^Commands:\\n(?: .*\\n)+", "");
+        check("commands", "Commands", """
+                A command that is listed under a group can also be run without it.
+
+                %s
+                ## Shared options
+
+                A command takes those that its usage line names, and `[OPTIONS]` includes those for the connection and the output.
+                If a command describes an option of the same name, that description applies.
+
+                %s%s""".formatted(help(root), code(once), own));
     }
 
     @Test
@@ -135,7 +159,15 @@ class ReferencePagesTest {
     }
 
     private static String help(CommandLine command) {
-        return "```\n" + command.getUsageMessage(CommandLine.Help.Ansi.OFF).replaceAll("(?m) +$", "") + "```\n";
+        return code(command.getUsageMessage(CommandLine.Help.Ansi.OFF));
+    }
+
+    private static String code(String lines) {
+        return "```\n" + lines.replaceAll("(?m) +$", "") + "```\n";
+    }
+
+    private static String words(String text) {
+        return text.replaceAll("\\s+", " ");
     }
 
     private static String label(Permission permission) {
