@@ -126,12 +126,31 @@ class ReferencePagesTest {
                 .map(ReferencePagesTest::ruleRow)
                 .sorted()
                 .collect(Collectors.joining());
+        String runbook = Files.readString(Path.of("../docs/runbook.md"));
+        assertThat(rows.lines().toList()).allMatch(line -> runbook.contains(line.split(" ", -1)[1]), "in the runbook");
         check("rules", "Alert rules", """
-                These are the defaults. [Alerts](../alerts.md) explains how to change them, and [Kubernetes](../kubernetes.md) adds further rules.
+                These are the defaults. [The runbook](../runbook.md#alerts) says what to do, and [Alerts](../alerts.md) how to change a rule and where its full condition is.
+                Unless you set them, the severity of `root_cause` and the `service_` rules follows what users lose, and `requests_min` holds no alert back.
 
                 | Rule | Condition | Severity | Fires after | Resolves after | Parameters |
                 |---|---|---|---|---|---|
-                """ + rows);
+                %s
+                These exist only with receivers, [your own rules and objectives](../rules.md), or [Kubernetes](../kubernetes.md#alerts):
+
+                | Rule | Condition | Severity | Parameters |
+                |---|---|---|---|
+                | `objective_burn` | an error budget burns fast | critical | |
+                | `objective_slow_burn` | an error budget burns slowly | warning | |
+                | `receiver_failing` | notifications to a receiver keep failing | warning | |
+                | `rule_failing` | a group of your own rules cannot be evaluated | warning | |
+                | `workload_image_pull` | an image cannot be pulled | warning | `sustain_seconds: 120` |
+                | `workload_job_failed` | a Job, or a CronJob's latest run, failed | warning | |
+                | `workload_job_stuck` | a CronJob's run lasts far longer than earlier ones | warning | `first_seconds: 86400`, `sustain_seconds: 3600` |
+                | `workload_node_not_ready` | a Kubernetes node is not ready | critical | `sustain_seconds: 120` |
+                | `workload_rollout_stuck` | a rollout makes no progress, or a pod cannot start | warning | `sustain_seconds: 600` |
+                | `workload_unschedulable` | no node can take a pod | warning | `draining_seconds: 3600`, `sustain_seconds: 300` |
+                | `workload_volume_full` | a persistent volume has run out of space or inodes | critical | |
+                """.formatted(rows));
     }
 
     private static String ruleRow(RuleStatus rule) {
