@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "log-level",
         description = {
-            "Change a node's log level until it restarts.",
+            "Change a node's log level until it reloads or restarts.",
             "Example: gossamer log-level debug io.gossamer.control.raft"
         })
 public final class LogLevelVerb extends ChangeVerb<ChangeReply> {
