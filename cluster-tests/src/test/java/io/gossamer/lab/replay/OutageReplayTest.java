@@ -138,7 +138,8 @@ class OutageReplayTest {
                 .as("known-misses.txt against %s", score.misses())
                 .containsExactlyInAnyOrderElementsOf(Files.readAllLines(LIBRARY.resolve("known-misses.txt")).stream()
                         .filter(line -> scored.contains(line.replaceFirst(" (resolution|clause)$", ""))
-                                || line.equals(variation.word() + " " + trials.getFirst().run().truth().application() + " outside-scenarios"))
+                                || line.equals(variation.word() + " "
+                                        + trials.getFirst().run().truth().application() + " outside-scenarios"))
                         .toList());
     }
 }
