@@ -148,6 +148,11 @@ public final class Copy {
         return store;
     }
 
+    /** Whether it has been dropped, or its node is stopping. */
+    public boolean isClosed() {
+        return closed;
+    }
+
     private void requireOpen() throws StorageException {
         if (closed) {
             throw new StorageException("the copy of " + origin().getName() + " is closed");

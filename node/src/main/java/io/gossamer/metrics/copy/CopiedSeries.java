@@ -66,10 +66,12 @@ public record CopiedSeries(
                 }
             } catch (StorageException e) {
                 // The caller reports the origin as missing, and this node's own series still count.
-                LOG.warn(
-                        "Failed to read the copy of {}: {}",
-                        Escape.line(copy.origin().getName()),
-                        e.getMessage());
+                if (!copy.isClosed()) {
+                    LOG.warn(
+                            "Failed to read the copy of {}: {}",
+                            Escape.line(copy.origin().getName()),
+                            e.getMessage());
+                }
             }
         }
         holder.adopted()
