@@ -53,6 +53,16 @@ class LocatedCausesTest extends ShopFacts {
     }
 
     @Test
+    void connectionsThatStayOpenAreWaitsOnceACallerWaitsForTheirHolder() {
+        failing(PROXY, SHOP, "500", "");
+        sees(SHOP, Kind.KEEPS_OPEN, 5, DATABASE_PORT);
+        assertThat(verdict()).startsWith("medium");
+
+        sees(PROXY, Kind.WAITS, 20, SHOP);
+        assertThat(verdict()).isEqualTo("high no_answer PostgreSQL on db1");
+    }
+
+    @Test
     void aBareStatusConvictsAServerOnlyIfAllThatItCallsIsCleared() {
         failing(PROXY, SHOP, "500", "");
         healthy(SHOP, DATABASE, "postgresql");

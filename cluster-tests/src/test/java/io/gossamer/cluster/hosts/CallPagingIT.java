@@ -78,8 +78,8 @@ class CallPagingIT {
                     .satisfiesExactlyInAnyOrder(
                             full -> assertThat(full).contains("Redis", "OOM command not allowed", "% of calls from"),
                             locked -> assertThat(locked)
-                                    .containsPattern(
-                                            "^PostgreSQL .*; psql on \\S+ likely holds the lock \\(idle in transaction for"));
+                                    .containsPattern("^PostgreSQL .*; psql on \\S+ likely holds the lock"));
+            assertThat(incidents(host).toString()).contains("has been idle in transaction since");
             assertThat(get(host, "calls") + " " + get(host, "alerts")).doesNotContain("planted-secret");
             assertThat(runSuggestedCommands(host)).contains("pgbench", "psql");
         }

@@ -183,6 +183,10 @@ public final class Locate {
             // A server whose workers are all busy drops connections itself.
             return Reason.of(callee, Mechanism.NO_ANSWER, finding);
         }
+        if (Signs.is(finding, Gauge.LINGERING) && finding.weight() > 1 && isHeldUp(caller)) {
+            // A Unix socket does not tell which end waits.
+            return Reason.of(callee, Mechanism.NO_ANSWER, finding);
+        }
         if (reason.is(Mechanism.FAILING) && !Signs.isSilence(finding) && passesNothingOn(callee, finding)) {
             return Reason.of(callee, Mechanism.ERROR, finding);
         }
@@ -204,6 +208,15 @@ public final class Locate {
                 || (trouble.kind() != Trouble.Kind.ERRORS && finding instanceof Finding.Judged)
                 || (trouble.kind() == Trouble.Kind.LATENCY && finding instanceof Finding.Slow);
         return Signs.isOfOneConnection(finding) && !isTheSymptom ? reason.with(Doubt.NOT_AWAITED) : reason;
+    }
+
+    /** Whether its clients wait for it although it does not compute. A proxy keeps connections open anyway. */
+    private boolean isHeldUp(Component program) {
+        return !neighbours.relays(program)
+                && of(program).noneMatch(own -> Signs.is(own, Gauge.CORES))
+                && situation.findings().stream()
+                        .anyMatch(call -> call.callee().equals(Optional.of(program))
+                                && Signs.ofCallee(call).equals(Optional.of(Mechanism.NO_ANSWER)));
     }
 
     /** A status without a reason may pass on the fault of whatever the server calls. */

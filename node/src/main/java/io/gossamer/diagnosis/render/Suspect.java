@@ -76,7 +76,14 @@ public final class Suspect {
                         + reason.mechanism().proof.rank() / 10.0)
                 .addAllNodes(nodes())
                 .setReasoning(reasoning());
-        Stream.of(Stream.of(reason.proof()), reason.trigger().stream(), ofCulprit(), reason.calls().reversed().stream())
+        Optional<Finding> holder = located.holderAt(reason.culprit())
+                .filter(any -> reason.mechanism().isWaiting() || reason.is(Mechanism.LIMIT, Mechanism.CROWDED));
+        Stream.of(
+                        Stream.of(reason.proof()),
+                        holder.stream(),
+                        reason.trigger().stream(),
+                        ofCulprit(),
+                        reason.calls().reversed().stream())
                 .<Finding>flatMap(findings -> findings)
                 .map(finding -> CauseSuspect.Evidence.newBuilder()
                         .setSignal(signal(finding))
@@ -85,9 +92,7 @@ public final class Suspect {
                 .distinct()
                 .limit(EVIDENCE_MAX)
                 .forEach(suspect::addEvidence);
-        if (reason.mechanism().isWaiting() || reason.is(Mechanism.LIMIT, Mechanism.CROWDED)) {
-            located.holderAt(reason.culprit()).ifPresent(holder -> addHolder(suspect, holder));
-        }
+        holder.ifPresent(found -> addHolder(suspect, found));
         Stream.concat(reason.trigger().stream(), changesOnTrail())
                 .distinct()
                 .limit(LISTED_MAX)
