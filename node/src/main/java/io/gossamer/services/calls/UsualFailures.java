@@ -40,6 +40,10 @@ final class UsualFailures {
     private final Map<String, Successes> operations = new HashMap<>();
     final StuckOperations stuck = new StuckOperations(operations);
     private final double[] closedAfterTurns = new double[CallTotals.TURNS_MAX + 1];
+
+    /** It fades like {@link #closedAfterTurns}. */
+    private double learnedCalls;
+
     private double learnedMillis;
 
     /** The present window's errors beyond the usual. */
@@ -62,6 +66,7 @@ final class UsualFailures {
         for (int turns = 0; turns < closedAfterTurns.length; turns++) {
             closedAfterTurns[turns] = fading * closedAfterTurns[turns] + closedAfter(counts, turns);
         }
+        learnedCalls = fading * learnedCalls + counts.getSucceeded() + counts.getUnknown();
         learnedMillis = Math.min(CallLimits.MEMORY_MILLIS, learnedMillis + millis);
         stuck.learn(counts, millis / learnedMillis);
     }
@@ -153,10 +158,14 @@ final class UsualFailures {
         int atLogin = 0;
         int closed = 0;
         double rarer = 0;
+        double callsOfRarer = 0;
         for (int turns = 0; turns < closedAfterTurns.length; turns++) {
             rarer += closedAfterTurns[turns];
             closed += closedAfter(counts, turns);
-            early += turns < CallTotals.TURNS_MAX && rarer <= Math.max(2, usual / 20) ? closedAfter(counts, turns) : 0;
+            callsOfRarer += turns * closedAfterTurns[turns];
+            // A young pair has closed few connections, but those may be all that it has had.
+            boolean rare = rarer <= Math.max(2, usual / 20) && 2 * callsOfRarer < learnedCalls;
+            early += turns < CallTotals.TURNS_MAX && rare ? closedAfter(counts, turns) : 0;
             atLogin = turns <= LOGIN_TURNS_MAX ? early : atLogin;
         }
         early = 2 * counts.getClosedByServer() >= closed ? early : atLogin;
