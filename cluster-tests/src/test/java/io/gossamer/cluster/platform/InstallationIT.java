@@ -173,6 +173,7 @@ class InstallationIT {
         host.await(60, STATUS, MEASURED);
         String helper = "/proc/$(systemctl show -P MainPID gossamer-calls)";
         assertThat(host.sh("cat /run/gossamer/calls-options " + helper + "/status " + helper + "/limits"))
+                .contains("Gid:\t" + host.sh("id -g gossamer") + "\t")
                 .contains("--exclude-ports 22,7401,7403,7404,7405 ", "CapEff:\t0000000000002000", "NoNewPrivs:\t1")
                 .containsPattern("Max core file size +0 +0")
                 .doesNotContain("Uid:\t0\t", "Uid:\t" + host.sh("id -u gossamer") + "\t");
@@ -191,6 +192,8 @@ class InstallationIT {
 
     /** Returns what {@code init} printed. */
     private String startAndRecord(String options) throws IOException {
+        // So the daemon's user and group get different ids.
+        host.sh("for id in $(seq 980 999); do getent group $id || groupadd -g $id taken$id; done");
         String printed = host.sh(START.replace("--service", "--service" + options));
         host.await(
                 120,

@@ -39,6 +39,7 @@ final class CallsHelperService {
         if (!SystemService.isInstalled(UNIT)) {
             SystemService.install(UNIT);
         }
+        SystemService.addHelperUser(NAME, "/nonexistent");
         try {
             out.println(
                     SystemService.start(UNIT)

@@ -44,18 +44,7 @@ final class DockerHelperService {
         if (!SystemService.isInstalled(UNIT)) {
             SystemService.install(UNIT);
         }
-        if (!SystemService.exists("passwd", USER)) {
-            SystemService.run(
-                    "useradd",
-                    "--system",
-                    "--gid",
-                    "gossamer",
-                    "--home-dir",
-                    HelperFiles.DEFAULT_DIRECTORY,
-                    "--shell",
-                    "/usr/sbin/nologin",
-                    USER);
-        }
+        SystemService.addHelperUser(USER, HelperFiles.DEFAULT_DIRECTORY);
         Optional<Path> podman = PodmanUnits.podman();
         if (podman.isPresent()) {
             PodmanUnits.install(podman.get());

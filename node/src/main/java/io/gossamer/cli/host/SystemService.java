@@ -84,6 +84,13 @@ final class SystemService {
         }
     }
 
+    /** Creates a helper's system user, in the daemon's group, if it is missing. */
+    static void addHelperUser(String name, String home) throws IOException, InterruptedException {
+        if (!exists("passwd", name)) {
+            run("useradd", "--system", "--gid", USER, "--home-dir", home, "--shell", "/usr/sbin/nologin", name);
+        }
+    }
+
     static void grantConfig(UserPrincipal user) throws IOException {
         Files.setPosixFilePermissions(CONFIG.resolveSibling("."), PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.setOwner(CONFIG, user);
