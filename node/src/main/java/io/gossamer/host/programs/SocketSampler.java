@@ -4,6 +4,7 @@ import io.gossamer.core.os.sockets.HostAddress;
 import io.gossamer.core.os.sockets.ProcWaits;
 import io.gossamer.core.os.sockets.TcpSocket;
 import io.gossamer.core.os.sockets.UnixSocket;
+import io.gossamer.inventory.LocalCallers;
 import io.gossamer.inventory.Pods;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.topology.Product;
@@ -557,6 +558,9 @@ final class SocketSampler {
                                                 .getKey()));
                     }));
             SocketSample.Builder sample = SocketSample.newBuilder();
+            // The commands and helpers have the daemon's name, and come and go.
+            instances.remove(LocalCallers.DAEMON);
+            flows.keySet().removeIf(flow -> flow.callers().equals(List.of(LocalCallers.DAEMON)));
             instances.values().forEach(sample::addInstances);
             trimFlows();
             limits.flowsCut.addAndGet(flowsCut ? 1 : 0);

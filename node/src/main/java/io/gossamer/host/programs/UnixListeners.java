@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 record UnixListeners(ProcessTable table, Discovery discovery, Function<Family, String> name) {
     /** The sockets of the system's own buses and sessions, which serve no application. */
     private static final Pattern SYSTEM_SOCKET =
-            Pattern.compile("(/var)?/run/(systemd|dbus|user|containerd|udev)/|/tmp/(\\.|ssh-|tmux-)");
+            Pattern.compile("(/var)?/run/((systemd|dbus|user|containerd|udev)/|gossamer-)|/tmp/(\\.|ssh-|tmux-)");
 
     /** Services of the system that have a user of their own, or are written for a runtime. */
     private static final Pattern SYSTEM_SERVICE = Pattern.compile(

@@ -131,6 +131,20 @@ class SocketSamplerTest {
     }
 
     @Test
+    void aCommandOfTheDaemonIsNoProgramThatCouldStop() throws IOException {
+        host.process(100, "gossamer", 100, "/");
+        host.server(200, "nginx", 200, 80);
+        host.pass(20);
+
+        SocketSample sample = sample(host.sampler(Pods.NONE, limits), 0, 1, 0);
+
+        assertThat(sample.getInstancesList())
+                .map(SocketSample.Instance::getName)
+                .containsExactly("nginx");
+        assertThat(sample.getFlowsList()).isEmpty();
+    }
+
+    @Test
     void aProgramThatHasEndedSinceTheLastScanIsNotSampled() throws IOException {
         host.process(100, "worker", 100, "/");
         host.pass(20);
