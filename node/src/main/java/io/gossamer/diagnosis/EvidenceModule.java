@@ -105,7 +105,8 @@ public final class EvidenceModule implements NodeModule {
                 hosts.samples(),
                 () -> links(TimeRange.ofMillis(
                         context.clock().wallMillis() - 60_000, context.clock().wallMillis())),
-                evaluations);
+                evaluations,
+                topology::targetHosts);
     }
 
     @Override
@@ -228,7 +229,8 @@ public final class EvidenceModule implements NodeModule {
         Set<String> troubled = picture.control().open().values().stream()
                 .map(alert -> alert.getLabelsOrDefault("target", ""))
                 .collect(Collectors.toSet());
-        EvidenceFrame.Leader.Builder alerts = EvidenceFrames.leader(picture, troubled::contains).toBuilder();
+        EvidenceFrame.Leader.Builder alerts =
+                EvidenceFrames.leader(picture, troubled::contains, topology.targetHosts()).toBuilder();
         alerts.getHostAlertsBuilderList()
                 .forEach(
                         alert -> alert.clearEvidence().setSummary(EvidenceFrames.withoutQuotation(alert.getSummary())));

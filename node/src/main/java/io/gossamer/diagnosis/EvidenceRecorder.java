@@ -49,7 +49,8 @@ final class EvidenceRecorder {
             ChangeLog changes,
             Topic<HostSample> samples,
             Supplier<List<ProbeWindow>> recentLinks,
-            Topic<MeshPicture> evaluations) {
+            Topic<MeshPicture> evaluations,
+            Supplier<Map<String, String>> targetHosts) {
         String file = System.getProperty("gossamer.evidence.file");
         if (file == null) {
             return;
@@ -65,7 +66,7 @@ final class EvidenceRecorder {
         telemetry
                 .hostLogs()
                 .subscribe(logs -> recorder.write(EvidenceFrame.newBuilder().setLogs(EvidenceFrames.logs(logs))));
-        evaluations.subscribe(recorder::addLeader);
+        evaluations.subscribe(picture -> recorder.addLeader(picture, targetHosts.get()));
         WorkloadFrames workloads = new WorkloadFrames(platform, text -> text);
         evaluations.subscribe(
                 picture -> workloads.next(picture.wallUnixMillis()).forEach(recorder::write));
@@ -80,11 +81,11 @@ final class EvidenceRecorder {
         }
     }
 
-    private void addLeader(MeshPicture picture) {
+    private void addLeader(MeshPicture picture, Map<String, String> targetHosts) {
         if (!picture.raft().isLeader()) {
             return;
         }
-        EvidenceFrame.Leader leader = EvidenceFrames.leader(picture, target -> true);
+        EvidenceFrame.Leader leader = EvidenceFrames.leader(picture, target -> true, targetHosts);
         if (!leader.equals(previous)) {
             previous = leader;
             write(EvidenceFrame.newBuilder().setLeader(previous));

@@ -53,6 +53,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -80,6 +81,9 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
 
     /** The addresses of the targets' host names, and the names of outside addresses, as they were looked up in {@link #namesMinute}. */
     private final Map<String, CompletableFuture<List<String>>> names = new HashMap<>();
+
+    /** By the host name of a target, the node to which it was last resolved. */
+    private final Map<String, String> targetHosts = new ConcurrentHashMap<>();
 
     private long namesMinute;
     private volatile long consultedMillis;
@@ -164,11 +168,24 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     /** Only the name of a target is looked up in DNS. Any other comes from a log or a span, where a stranger may have put it. */
     @Override
     public Optional<String> nodeAt(String address) {
-        return platform.nodeAt(address)
-                .or(() -> traces.nodeAt(address))
-                .or(() -> lookUp(address).stream()
-                        .flatMap(each -> traces.nodeAt(each).stream())
-                        .findFirst());
+        return platform.nodeAt(address).or(() -> traces.nodeAt(address)).or(() -> nodeOfTarget(address));
+    }
+
+    /** A name that does not resolve now keeps its node, so a slow name server does not separate a target from its site. */
+    private Optional<String> nodeOfTarget(String name) {
+        targetHosts.keySet().removeIf(known -> !isOfTarget(known));
+        List<String> addresses = lookUp(name);
+        if (!addresses.isEmpty()) {
+            addresses.stream()
+                    .flatMap(each -> traces.nodeAt(each).stream())
+                    .findFirst()
+                    .ifPresentOrElse(node -> targetHosts.put(name, node), () -> targetHosts.remove(name));
+        }
+        return Optional.ofNullable(targetHosts.get(name));
+    }
+
+    Map<String, String> targetHosts() {
+        return Map.copyOf(targetHosts);
     }
 
     /** A target's name is the one that its users know. A reverse lookup often gives only the hosting provider's. */
@@ -186,11 +203,11 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     }
 
     private List<String> lookUp(String name) {
-        return !HostNames.isAddress(name)
-                        && targets.stream()
-                                .anyMatch(target -> TargetSource.host(target).equals(Optional.of(name)))
-                ? lookUp(name, TopologyModule::addressesOf)
-                : List.of();
+        return !HostNames.isAddress(name) && isOfTarget(name) ? lookUp(name, TopologyModule::addressesOf) : List.of();
+    }
+
+    private boolean isOfTarget(String name) {
+        return targets.stream().anyMatch(target -> TargetSource.host(target).equals(Optional.of(name)));
     }
 
     private synchronized List<String> lookUp(String name, Function<String, List<String>> resolver) {

@@ -45,7 +45,9 @@ final class ReplayedMesh implements Neighbourhood {
 
     @Override
     public Optional<String> nodeAt(String address) {
-        return new ReplayedEvidence(nodes, changes).nodeAt(address);
+        return new ReplayedEvidence(nodes, changes)
+                .nodeAt(address)
+                .or(() -> Optional.ofNullable(recorded.getTargetHostsMap().get(address)));
     }
 
     @Override
@@ -176,7 +178,7 @@ final class ReplayedMesh implements Neighbourhood {
 
             @Override
             public Verdict judge(MeshPicture picture, String key) {
-                return Verdict.cleared("the host no longer reports it");
+                return Verdict.cleared("its host reports that it is over");
             }
         };
     }

@@ -4,24 +4,35 @@ import com.google.protobuf.ByteString;
 import io.gossamer.aggregate.MeshPicture;
 import io.gossamer.config.RuleNames;
 import io.gossamer.detect.target.TargetJudgement;
+import io.gossamer.diagnosis.source.TargetSource;
 import io.gossamer.proto.EvidenceFrame;
 import io.gossamer.proto.RecordedFrame;
 import io.gossamer.storage.trace.LogEntry;
 import io.opentelemetry.proto.collector.logs.v1.ExportLogsServiceRequest;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /** Makes the frames of a recording. */
 public final class EvidenceFrames {
     private EvidenceFrames() {}
 
-    /** What the leader knows of hosts, links and the chosen targets. */
-    public static EvidenceFrame.Leader leader(MeshPicture picture, Predicate<String> targets) {
+    /**
+     * What the leader knows of hosts, links and the chosen targets.
+     *
+     * @param targetHosts by the host name of a target, its node
+     */
+    public static EvidenceFrame.Leader leader(
+            MeshPicture picture, Predicate<String> targets, Map<String, String> targetHosts) {
         EvidenceFrame.Leader.Builder leader = EvidenceFrame.Leader.newBuilder();
         picture.control().targets().values().stream()
                 .filter(target -> targets.test(target.getName()))
                 .forEach(target ->
                         leader.addTargets(target.toBuilder().clearOptions().clearFullUrl()));
+        leader.getTargetsList().stream()
+                .flatMap(target -> TargetSource.host(target).stream())
+                .filter(targetHosts::containsKey)
+                .forEach(name -> leader.putTargetHosts(name, targetHosts.get(name)));
         picture.control().targets().values().stream()
                 .filter(target -> targets.test(target.getName()))
                 .flatMap(target -> TargetJudgement.current(picture, target).stream())
