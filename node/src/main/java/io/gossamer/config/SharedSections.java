@@ -34,6 +34,7 @@ public final class SharedSections {
     private static final Map<ConfigKey<?>, String> SECTIONS = new LinkedHashMap<>();
 
     static {
+        KEYS.put("opinion", List.of("alerting.opinion."));
         KEYS.put("oidc", List.of("api.oidc"));
         KEYS.put("status_page", List.of("status_page.title", "status_page.time_zone", "status_page.sites"));
         KEYS.put("status_note", List.of("status_page.note"));

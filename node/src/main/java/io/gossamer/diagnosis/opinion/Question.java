@@ -11,6 +11,7 @@ import io.gossamer.proto.CauseSuspect;
 import io.gossamer.text.VisitorText;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -37,10 +38,17 @@ public final class Question {
             "(?i)(?:^|[,.;:] |\\b(?:please|should|must|to|and|then) )(?:run|execute|type|delete|remove|drop|kill|restart|reboot|disable|install|visit|open|call|click)\\b"
                     + "|\\b(?:sudo|rm|curl|wget|chmod|kubectl|systemctl)\\b");
 
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+
     private static final Pattern QUERY = Pattern.compile("\\?[^\\s\"]*=[^\\s\"]*");
 
-    /** Servers let a model put its JSON into a block of Markdown. */
-    private static final Pattern FENCE = Pattern.compile("^\\s*```(?:json)?|```\\s*$");
+    /** In a quoted message: what is quoted again, a path, the value of a key, and a long number. */
+    private static final Pattern VALUE = Pattern.compile(
+            "(?<!\\w)(?:\"[^\"]*+\"?|'[^']*+'?|/[^\\s\"]++|[A-Za-z]:\\\\[^\\s\"]*+)|(?<=\\w=)[^\\s\"']++|\\d{6,}+");
+
+    /** Servers let a model put its reasoning before its JSON, and that into a block of Markdown. */
+    private static final Pattern FENCE =
+            Pattern.compile("(?s)^\\s*(?:<think>.*?</think>\\s*)?(?:```(?:json)?)?|```\\s*$");
 
     private final CauseSuspect cause;
     private final List<String> components;
@@ -123,7 +131,10 @@ public final class Question {
         int end = line.lastIndexOf('"') < start ? line.length() : line.lastIndexOf('"');
         String own = start == 0
                 ? line
-                : line.substring(0, start) + VisitorText.removeFrom(line.substring(start, end)) + line.substring(end);
+                : line.substring(0, start)
+                        + VALUE.matcher(VisitorText.removeFrom(line.substring(start, end)))
+                                .replaceAll("…")
+                        + line.substring(end);
         return PersonalData.mask(PersonalData.maskQuotation(QUERY.matcher(own).replaceAll("?…")));
     }
 
@@ -175,7 +186,7 @@ public final class Question {
                                 .limit(CITED_MAX)
                                 .map(number -> cause.getPage().getLines(number - 1))
                                 .toList())
-                        .setSentence(isPlain(sentence) ? sentence : "")
+                        .setSentence(isPlain(sentence) && inventsNoNumber(sentence) ? sentence : "")
                         .setDisagrees(!isBlamed(component))
                         .build());
     }
@@ -189,6 +200,16 @@ public final class Question {
                 && Stream.of(sentence.split(" ", -1))
                         .allMatch(word ->
                                 PLAIN_WORD.matcher(word).matches() || names.contains(word.replaceFirst("[,.;:]$", "")));
+    }
+
+    private boolean inventsNoNumber(String sentence) {
+        return numbers(cause.getLoss() + " " + cause.getPage().getTitle() + components
+                        + cause.getPage().getLinesList())
+                .containsAll(numbers(sentence));
+    }
+
+    private static List<String> numbers(String text) {
+        return NUMBER.matcher(text).results().map(MatchResult::group).toList();
     }
 
     /** A subject may name several replicas, or the path to a component. */

@@ -104,6 +104,26 @@ class OpinionsTest {
     }
 
     @Test
+    void thePathsAndValuesOfAQuotedMessageAreRemoved() {
+        CauseSuspect.Builder cause = CAUSE.toBuilder();
+        cause.getPageBuilder()
+                .setLines(
+                        0,
+                        "shop logged once: \"cannot open /home/anna/tax.pdf for \"Anna Schmidt\" or 'Bob' name=carl order 123456789 (errno 13)\"");
+
+        assertThat(new Question(cause.build()).request("small"))
+                .contains("cannot open … for … or … name=… order … (errno 13)");
+    }
+
+    @Test
+    void aModelMayThinkFirst() {
+        assertThat(
+                        reply(
+                                "<think>Is it {nginx}?\nNo.</think>\n{\"component\": \"shop on web1\", \"lines\": [1], \"sentence\": \"\"}"))
+                .isPresent();
+    }
+
+    @Test
     void anOpinionDisagreesOnlyIfItNamesAnotherComponent() {
         String sentence = "Calls to pay.example.com:443 fail, so 98% of the orders do.";
         assertThat(reply("pay.example.com:443", sentence))
@@ -146,9 +166,10 @@ class OpinionsTest {
                 "It needs rm -rf now.",
                 "Try `reboot`.",
                 "Ask @channel.",
+                "All 4812 orders were lost.",
                 "Two\nlines."
             })
-    void aSentenceWithALinkOrACommandIsLeftOut(String sentence) {
+    void aSentenceWithALinkACommandOrAnInventedNumberIsLeftOut(String sentence) {
         CauseSuspect.Opinion opinion = reply("shop on web1", sentence).orElseThrow();
         assertThat(opinion.getComponent()).isEqualTo("shop on web1");
         assertThat(opinion.getSentence()).isEmpty();
