@@ -21,5 +21,8 @@ public record Finding(
     }
 
     /** One reporter's statement; {@code clears} speaks against the finding. */
-    public record Evidence(NodeId reporter, String statement, boolean clears) {}
+    public record Evidence(NodeId reporter, String statement, boolean clears) {
+        /** The statement of a reporter that has nothing to add to the summary. */
+        public static final String BARE = "observed this on its own host";
+    }
 }

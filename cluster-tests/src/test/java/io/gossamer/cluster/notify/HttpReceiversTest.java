@@ -94,10 +94,16 @@ class HttpReceiversTest {
             notifier.send(alert("resolved", "db1")).join();
             notifier.send(alert("resolved", "db1").toBuilder().setLapsed(true).build())
                     .join();
+            notifier.send(alert("firing", "db1").toBuilder()
+                            .setSeverity("critical")
+                            .setUpdate(true)
+                            .build())
+                    .join();
         }
+        String ofWarning = priorities.split(" ", -1)[1];
         assertThat(sink.accepted("/"))
                 .extracting(request -> request.json().get("priority").toString())
-                .containsExactly(priorities.split(" "));
+                .containsExactly((priorities + " " + ofWarning).split(" "));
         assertThat(sink.accepted("/").get(0).json().get("message").getAsString())
                 .doesNotContain("db1 is unreachable");
     }
@@ -167,6 +173,10 @@ class HttpReceiversTest {
 
     @Test
     void alertTextNeverBecomesMarkup() throws Exception {
+        try (Notifier notifier =
+                ConfiguredReceiver.of("type: slack, url: '" + sink.url() + "', text: '*{{subject}}*'")) {
+            notifier.send(alert("firing", MARKUP)).join();
+        }
         for (HostedService service : List.of(HostedService.SLACK, HostedService.DISCORD)) {
             try (Notifier notifier = service.at(sink)) {
                 notifier.send(alert("firing", MARKUP).toBuilder()
@@ -175,15 +185,21 @@ class HttpReceiversTest {
                         .join();
             }
         }
-        assertThat(sink.accepted("/")
-                        .get(0)
-                        .json()
-                        .getAsJsonArray("blocks")
-                        .get(1)
-                        .toString())
-                .contains("&lt;!channel&gt;")
-                .doesNotContain("<!");
-        assertThat(sink.accepted("/").get(1).body()).contains("\"parse\":[]").doesNotContain("[a](b)");
+        assertThat(slackSection(1))
+                .contains("\"type\":\"plain_text\"", "<!channel>")
+                .doesNotContain("mrkdwn");
+        assertThat(sink.accepted("/").get(1).body()).containsOnlyOnce("Open in Gossamer");
+        assertThat(slackSection(0)).contains("mrkdwn", "&lt;!channel&gt;").doesNotContain("<!");
+        assertThat(sink.accepted("/").get(2).body()).contains("\"parse\":[]").doesNotContain("[a](b)");
+    }
+
+    private String slackSection(int request) {
+        return sink.accepted("/")
+                .get(request)
+                .json()
+                .getAsJsonArray("blocks")
+                .get(1)
+                .toString();
     }
 
     @Test

@@ -54,6 +54,15 @@ final class Notifications {
                     .setEndsAt(instant(alert.getResolvedAt()))
                     .setResolveReason(alert.getResolveReason())
                     .setLapsed(alert.getLapsed());
+            if (alert.hasClearSince()
+                    && !alert.getLapsed()
+                    && alert.getClearSince().getStateNanos()
+                            < alert.getResolvedAt().getStateNanos()) {
+                notification.setRecoveredAt(instant(alert.getClearSince()));
+            }
+        }
+        if (Announcements.isUpdate(alert, record)) {
+            notification.setUpdate(true);
         }
         List<String> late = Announcements.news(alert, record);
         if (!late.isEmpty()) {

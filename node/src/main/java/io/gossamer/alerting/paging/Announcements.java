@@ -164,8 +164,19 @@ public final class Announcements {
         return unsent(speaker, message).noneMatch(entry -> entry.getEarlier() || entry.getEnded());
     }
 
-    private static Stream<LateFailure> unsent(AlertRecord speaker, NotificationRecord message) {
-        long toldNanos = speaker.getNotificationsList().stream()
+    /** Whether a message has news for a receiver that has been paged at its severity. A reminder has none. */
+    public static boolean isUpdate(AlertRecord speaker, NotificationRecord message) {
+        long toldNanos = toldNanos(speaker, message);
+        return toldNanos >= 0
+                && message.getTransition().equals(Paging.FIRING)
+                && Severities.isAtLeast(message.getSeverity(), speaker.getSeverity())
+                && (speaker.getGrownAt().getStateNanos() > toldNanos
+                        || unsent(speaker, message).findAny().isPresent());
+    }
+
+    /** When the receiver was last sent a message of this severity, or -1. */
+    private static long toldNanos(AlertRecord speaker, NotificationRecord message) {
+        return speaker.getNotificationsList().stream()
                 .filter(each -> each.getReceiver().equals(message.getReceiver())
                         && each.getSequence() < message.getSequence()
                         && each.getState() == NotificationState.NOTIFICATION_SENT
@@ -173,6 +184,10 @@ public final class Announcements {
                 .mapToLong(each -> each.getQueuedAt().getStateNanos())
                 .max()
                 .orElse(-1);
+    }
+
+    private static Stream<LateFailure> unsent(AlertRecord speaker, NotificationRecord message) {
+        long toldNanos = toldNanos(speaker, message);
         return speaker.getLateFailuresList().stream()
                 .filter(entry -> message.getTransition().equals(Paging.FIRING)
                         && entry.getAddedStateNanos() > toldNanos

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * evaluation uses the latest result without waiting for it. Called on the alert thread.
  */
 public final class CauseDetector implements Detector {
-    private static final String RECOVERED = "it no longer affects any service";
+    private static final String RECOVERED = "the measurements are back to normal";
 
     private final Analyst analyst;
     private final ServiceMonitor monitor;

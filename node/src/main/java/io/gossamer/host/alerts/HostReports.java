@@ -105,7 +105,7 @@ public final class HostReports {
                 if (received.containsKey(node)) {
                     return find(name, key).isPresent()
                             ? Verdict.blind()
-                            : Verdict.cleared("the host no longer reports it");
+                            : Verdict.cleared("its host reports that it is over");
                 }
                 if (NodeFate.of(picture, node) instanceof Verdict.Cleared fate && fate.forGood()) {
                     return fate;
@@ -131,7 +131,7 @@ public final class HostReports {
                 clients.addTo(condition.getSummary()),
                 labels,
                 (condition.getEvidenceCount() == 0
-                                ? Stream.of("observed this on its own host")
+                                ? Stream.of(Finding.Evidence.BARE)
                                 : condition.getEvidenceList().stream())
                         .map(statement -> new Finding.Evidence(node, statement, false))
                         .toList());

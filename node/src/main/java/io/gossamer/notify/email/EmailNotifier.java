@@ -87,7 +87,7 @@ public final class EmailNotifier extends AddressedNotifier {
             {{#alerts}}
             <div style="border-left:4px solid {{#firing}}#c62828{{/firing}}{{#resolved}}#2e7d32{{/resolved}};padding-left:12px;margin:16px 0">
             <div style="font-size:18px"><b><a href="{{link}}">{{statement}}</a></b></div>
-            {{#resolved}}<p>{{#lapsed}}NOT RECOVERED. Closed{{/lapsed}}{{^lapsed}}Ended{{/lapsed}} after {{lasted}}, at {{until}}: {{resolveReason}}</p>{{/resolved}}
+            {{#resolved}}<p>{{#lapsed}}NOT RECOVERED. Closed{{/lapsed}}{{^lapsed}}Ended{{/lapsed}} after {{lasted}}, at {{ended}}: {{resolveReason}}</p>{{/resolved}}
             {{#firing}}
             {{#likelyCause}}<p><b>{{likelyCause}}</b></p>{{/likelyCause}}
             {{#opinion}}<p>{{opinion}}</p>{{/opinion}}

@@ -95,13 +95,13 @@ public record ReceiverSettings(ReceiverType type, ConfigValues values) {
 
     /** The configured message body, or the default one. That begins with the default title, unless the title's template has it. */
     public MessageTemplate text(String title, UnaryOperator<String> escape) {
-        return new MessageTemplate(
-                find(TEXT)
-                        .orElse(
-                                title.contains(MessageTemplate.DEFAULT_TITLE)
-                                        ? MessageTemplate.DEFAULT_TEXT
-                                        : MessageTemplate.DEFAULT_MESSAGE),
-                escape);
+        return text(title, MessageTemplate.DEFAULT_TEXT, escape);
+    }
+
+    /** @param standard the text below the default title */
+    public MessageTemplate text(String title, String standard, UnaryOperator<String> escape) {
+        String heading = title.contains(MessageTemplate.DEFAULT_TITLE) ? "" : MessageTemplate.DEFAULT_TITLE + "\n";
+        return new MessageTemplate(find(TEXT).orElse(heading + standard), escape);
     }
 
     /** Equal on nodes that would notify the same people. Passwords, which could be guessed from it, and file names are left out. */

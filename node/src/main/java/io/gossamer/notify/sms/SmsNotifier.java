@@ -54,7 +54,7 @@ public final class SmsNotifier extends AddressedNotifier {
 
     private static final String DEFAULT_TEXT =
             MessageTemplate.DEFAULT_LINE + "{{#escalatedFrom}}, unacknowledged by {{escalatedFrom}}{{/escalatedFrom}}"
-                    + "{{#firing}} ({{sinceTime}}){{#lines}}{{#-first}}. {{.}}{{/-first}}{{/lines}}{{/firing}}"
+                    + "{{#firing}} ({{sinceTime}}){{#opinion}}. {{opinion}}{{/opinion}}{{#lines}}{{#-first}}. {{.}}{{/-first}}{{/lines}}{{/firing}}"
                     + "{{#resolved}} after {{lasted}} ({{resolveReason}}){{/resolved}} {{link}}";
     private static final int RENDERED_MAX = 2_000;
 

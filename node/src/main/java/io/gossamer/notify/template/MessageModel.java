@@ -38,6 +38,7 @@ public final class MessageModel {
             "sinceTime",
             "until",
             "onset",
+            "ended",
             "lasted",
             "escalatedFrom",
             "firstStep",
@@ -94,7 +95,9 @@ public final class MessageModel {
 
     /** The title of the default message, such as {@code [FIRING] db1 is unreachable}. */
     public String heading() {
-        return tag() + new PageModel(mostUrgent()).statement() + others();
+        return (size() == 1 && mostUrgent().getUpdate() ? "[UPDATE] " : tag())
+                + new PageModel(mostUrgent()).statement()
+                + others();
     }
 
     private String others() {
@@ -187,6 +190,7 @@ public final class MessageModel {
         variables.put("sinceTime", format(TIME, alert.getStartsAt()));
         variables.put("until", format(DATE_TIME, alert.getEndsAt()));
         variables.put("onset", format(DATE_TIME, IncidentModel.onset(alert)));
+        variables.put("ended", format(DATE_TIME, ended(alert)));
         variables.put("lasted", lasted(alert));
         variables.put("escalatedFrom", String.join(", ", alert.getEscalatedFromList()));
         variables.put(
@@ -197,12 +201,16 @@ public final class MessageModel {
         return variables;
     }
 
+    private static String ended(AlertNotification alert) {
+        return alert.hasRecoveredAt() ? alert.getRecoveredAt() : alert.getEndsAt();
+    }
+
     /** Empty unless the alert has ended. Its two times may come from different clocks. */
     private static String lasted(AlertNotification alert) {
         if (alert.getEndsAt().isEmpty() || alert.getStartsAt().isEmpty()) {
             return "";
         }
-        Duration lasted = Duration.between(Instant.parse(IncidentModel.onset(alert)), Instant.parse(alert.getEndsAt()));
+        Duration lasted = Duration.between(Instant.parse(IncidentModel.onset(alert)), Instant.parse(ended(alert)));
         return Durations.format(
                 lasted.isNegative()
                         ? Duration.ZERO

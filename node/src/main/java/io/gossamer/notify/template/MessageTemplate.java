@@ -26,14 +26,14 @@ public final class MessageTemplate {
             "{{heading}}{{#firing}}{{#likelyCause}}. {{likelyCause}}{{/likelyCause}}{{/firing}}";
 
     /** It stands below the title, which states the first alert. A resolution adds one line. */
-    public static final String DEFAULT_TEXT = """
+    public static final String DEFAULT_BODY = """
             {{#alerts}}
             {{^-first}}
 
             [{{#lapsed}}NOT RECOVERED{{/lapsed}}{{^lapsed}}{{state}}{{/lapsed}}] {{statement}}
             {{/-first}}
             {{#resolved}}
-            {{#lapsed}}Closed{{/lapsed}}{{^lapsed}}Ended{{/lapsed}} after {{lasted}}, at {{until}}: {{resolveReason}}
+            {{#lapsed}}Closed{{/lapsed}}{{^lapsed}}Ended{{/lapsed}} after {{lasted}}, at {{ended}}: {{resolveReason}}
             {{/resolved}}
             {{#firing}}
             {{#likelyCause}}
@@ -67,8 +67,10 @@ public final class MessageTemplate {
             {{#stillFiring}}
             Still firing: {{stillFiring}}
             {{/stillFiring}}
-            Open in Gossamer (cluster {{cluster}}): {{{link}}}
             """;
+
+    /** For a receiver that has no field for the link. */
+    public static final String DEFAULT_TEXT = DEFAULT_BODY + "Open in Gossamer (cluster {{cluster}}): {{{link}}}\n";
 
     /** For a text that stands alone, or below a title that does not state the trouble. */
     public static final String DEFAULT_MESSAGE = DEFAULT_TITLE + "\n" + DEFAULT_TEXT;

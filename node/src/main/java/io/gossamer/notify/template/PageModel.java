@@ -1,5 +1,6 @@
 package io.gossamer.notify.template;
 
+import io.gossamer.model.Finding;
 import io.gossamer.notify.Message;
 import io.gossamer.proto.AlertNotification;
 import io.gossamer.proto.CauseSuspect;
@@ -61,8 +62,15 @@ final class PageModel {
         if (IncidentModel.announcesFailures(alert) && Message.isFiring(alert)) {
             return "Also: " + alert.getLateFailures(0);
         }
-        return impact().orElseGet(() ->
-                Stream.of(alert.getSubject().split("[^\\p{L}\\p{N}]+")).allMatch((clause + " " + rest)::contains)
+        if (IncidentModel.isIncident(alert)
+                && alert.hasRecoveredAt()
+                && !cause.getLossSubject().isEmpty()) {
+            return cause.getLossSubject() + " has recovered";
+        }
+        // The end of a host's or a program's trouble need not be that of its victims'.
+        return impact().filter(any -> Message.isFiring(alert) || IncidentModel.isIncident(alert))
+                .orElseGet(() -> Stream.of(alert.getSubject().split("[^\\p{L}\\p{N}]+"))
+                                .allMatch((clause + " " + rest)::contains)
                         ? clause
                         : clause + " (" + alert.getSubject() + ")");
     }
@@ -115,6 +123,7 @@ final class PageModel {
             lines.add(rest);
             alert.getEvidenceList().stream()
                     .limit(measured.isEmpty() ? Long.MAX_VALUE : 1L + alert.getAnnotationsCount())
+                    .filter(line -> !line.endsWith(Finding.Evidence.BARE))
                     .filter(line -> rest.isEmpty() || !line.contains(rest))
                     .forEach(lines::add);
         } else if (measured.isEmpty()) {

@@ -41,12 +41,14 @@ public final class ChatNotifier extends BlockingNotifier {
             ReceiverType.http("slack", ChatNotifier::slack, CHANNEL, ReceiverSettings.TITLE, ReceiverSettings.TEXT);
 
     /** A request holds 28 KB, and a character may take four bytes in JSON. */
-    public static final ReceiverType TEAMS =
-            incomingWebhook("teams", url -> url, new Format(Escape::line, 6_000, ChatNotifier::teams));
+    public static final ReceiverType TEAMS = incomingWebhook(
+            "teams", url -> url, new Format(Escape::line, MessageTemplate.DEFAULT_BODY, 6_000, ChatNotifier::teams));
 
     /** An embed's description holds 4,096 characters. */
     public static final ReceiverType DISCORD = incomingWebhook(
-            "discord", ChatNotifier::confirmed, new Format(Escape::markdown, 4_096, ChatNotifier::discord));
+            "discord",
+            ChatNotifier::confirmed,
+            new Format(Escape::markdown, MessageTemplate.DEFAULT_TEXT, 4_096, ChatNotifier::discord));
 
     public static final ReceiverType TELEGRAM = ReceiverType.http(
             "telegram",
@@ -60,10 +62,15 @@ public final class ChatNotifier extends BlockingNotifier {
     /** Slack's limit for a header, the lowest of the four. */
     private static final int TITLE_MAX = 150;
 
-    private record Format(UnaryOperator<String> escape, int textMax, Function<Post, JsonObject> envelope) {}
+    private record Format(
+            UnaryOperator<String> escape, String defaultText, int textMax, Function<Post, JsonObject> envelope) {}
 
     /** {@code title} is plain text; {@code text} is escaped. */
     private record Post(String title, String text, String link, AlertNotification mostUrgent) {
+        String linkLabel() {
+            return "Open in Gossamer (cluster " + mostUrgent.getCluster() + ")";
+        }
+
         <T> T byState(T resolved, T warning, T critical) {
             if (!Message.isFiring(mostUrgent)) {
                 return mostUrgent.getLapsed() ? warning : resolved;
@@ -83,7 +90,7 @@ public final class ChatNotifier extends BlockingNotifier {
         this.http = new HttpReceiver(settings, context, url);
         this.format = format;
         this.title = new MessageTemplate(settings.get(ReceiverSettings.TITLE), Escape::line);
-        this.text = settings.text(settings.get(ReceiverSettings.TITLE), format.escape());
+        this.text = settings.text(settings.get(ReceiverSettings.TITLE), format.defaultText(), format.escape());
     }
 
     private static JsonObject with(JsonObject envelope, String name, Optional<?> value) {
@@ -115,15 +122,21 @@ public final class ChatNotifier extends BlockingNotifier {
         boolean webApi = settings.find(HttpReceiver.URL).isEmpty()
                 && settings.find(HttpReceiver.BEARER_TOKEN).isPresent();
         Optional<String> channel = webApi ? Optional.of(settings.get(CHANNEL)) : settings.find(CHANNEL);
+        // Slack cannot escape * or _, so only a text of the user's own is markup.
+        boolean markup = settings.find(ReceiverSettings.TEXT).isPresent();
         return new ChatNotifier(
                 settings,
                 context,
                 webApi ? Url.http("https://slack.com/api/chat.postMessage") : settings.get(HttpReceiver.URL),
-                new Format(Escape::slack, 3_000, post -> with(slack(post), "channel", channel)));
+                new Format(
+                        markup ? Escape::slack : Escape::line,
+                        MessageTemplate.DEFAULT_BODY,
+                        3_000,
+                        post -> with(slack(post, markup), "channel", channel)));
     }
 
     /** {@code verbatim} keeps "@channel" in an alert from becoming a mention, so the link needs its own markup. */
-    private static JsonObject slack(Post post) {
+    private static JsonObject slack(Post post, boolean markup) {
         return object(
                 "text",
                 Escape.slack(post.title()),
@@ -134,7 +147,9 @@ public final class ChatNotifier extends BlockingNotifier {
                                 "type",
                                 "section",
                                 "text",
-                                object("type", "mrkdwn", "verbatim", true, "text", post.text())),
+                                markup
+                                        ? object("type", "mrkdwn", "verbatim", true, "text", post.text())
+                                        : object("type", "plain_text", "emoji", false, "text", post.text())),
                         object(
                                 "type",
                                 "context",
@@ -143,7 +158,8 @@ public final class ChatNotifier extends BlockingNotifier {
                                         "type",
                                         "mrkdwn",
                                         "text",
-                                        "<" + Escape.slack(post.link()) + "|Open in Gossamer>")))));
+                                        "<" + Escape.slack(post.link()) + "|" + Escape.slack(post.linkLabel())
+                                                + ">")))));
     }
 
     /** Text runs are not parsed as Markdown. */
@@ -169,7 +185,7 @@ public final class ChatNotifier extends BlockingNotifier {
                         .map(run -> object("type", "RichTextBlock", "inlines", List.of(run)))
                         .toList(),
                 "actions",
-                List.of(object("type", "Action.OpenUrl", "title", "Open in Gossamer", "url", post.link())));
+                List.of(object("type", "Action.OpenUrl", "title", post.linkLabel(), "url", post.link())));
         return object(
                 "type",
                 "message",
@@ -211,6 +227,7 @@ public final class ChatNotifier extends BlockingNotifier {
                 url,
                 new Format(
                         Escape::line,
+                        MessageTemplate.DEFAULT_TEXT,
                         4_096 - TITLE_MAX - 2,
                         post -> with(
                                 object(

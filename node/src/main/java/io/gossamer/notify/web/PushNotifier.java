@@ -123,7 +123,9 @@ public final class PushNotifier extends BlockingNotifier {
     protected Delivery deliver(Message message) {
         MessageModel model = model(message);
         // A test is meant to be heard.
-        int level = message.kind() == Message.Kind.TEST ? 2 : level(model.mostUrgent());
+        int level = message.kind() == Message.Kind.TEST
+                ? 2
+                : message.changed().stream().mapToInt(PushNotifier::level).max().orElse(0);
         JsonObject body = service.envelope().apply(new Push(level, priorities.get(level), model.link()));
         body.addProperty("title", title.renderOrTitle(model, TITLE_MAX));
         body.addProperty("message", body(model));
@@ -131,12 +133,12 @@ public final class PushNotifier extends BlockingNotifier {
         return http.post(service.headers(), body.toString());
     }
 
-    /** An alert that ended without a recovery is no good news, but no new emergency either. */
+    /** An update, or an alert that ended without a recovery, is no good news, but no new emergency either. */
     private static int level(AlertNotification alert) {
-        if (Message.isFiring(alert)) {
-            return Message.level(alert);
+        if (alert.getUpdate() || alert.getLapsed()) {
+            return Math.min(2, Message.level(alert));
         }
-        return alert.getLapsed() ? Math.min(2, Message.level(alert)) : 0;
+        return Message.isFiring(alert) ? Message.level(alert) : 0;
     }
 
     /** The services reject an empty text. */

@@ -8,6 +8,8 @@ import io.gossamer.proto.NotificationRecord;
 import io.gossamer.proto.NotificationState;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class NotificationsTest {
     private static AlertNotification sent(String rule, String summary) {
@@ -70,6 +72,47 @@ class NotificationsTest {
                 "");
         assertThat(update.getSummary()).isEqualTo("Now 99% of requests to blog fail. Redis has stopped.");
         assertThat(update.getLateFailuresList()).containsExactly("99% of requests to blog fail");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "critical, NOTIFICATION_SENT,   20, true",
+        "critical, NOTIFICATION_SENT,    5, false",
+        "warning,  NOTIFICATION_SENT,   20, false",
+        "critical, NOTIFICATION_FAILED, 20, false"
+    })
+    void onlyNewsAfterADeliveredPageOfItsSeverityIsAnUpdate(
+            String severity, NotificationState state, long grownNanos, boolean update) {
+        AlertRecord.Builder alert = AlertRecord.newBuilder().setSeverity("critical");
+        alert.getGrownAtBuilder().setStateNanos(grownNanos);
+        alert.addNotificationsBuilder()
+                .setSequence(1)
+                .setSeverity(severity)
+                .setState(state)
+                .getQueuedAtBuilder()
+                .setStateNanos(10);
+        NotificationRecord second = NotificationRecord.newBuilder()
+                .setSequence(2)
+                .setSeverity("critical")
+                .setTransition("firing")
+                .build();
+
+        assertThat(Notifications.of(alert.build(), second, "", "").getUpdate()).isEqualTo(update);
+    }
+
+    @Test
+    void aResolutionSaysWhenTheRecoveryBeganOnlyIfOneWasConfirmed() {
+        AlertRecord.Builder alert = AlertRecord.newBuilder();
+        alert.getClearSinceBuilder().setStateNanos(1).setWallUnixMillis(1_000);
+        alert.getResolvedAtBuilder().setStateNanos(61).setWallUnixMillis(61_000);
+        NotificationRecord end =
+                NotificationRecord.newBuilder().setTransition("resolved").build();
+
+        assertThat(Notifications.of(alert.build(), end, "", "").getRecoveredAt())
+                .isEqualTo("1970-01-01T00:00:01Z");
+        assertThat(Notifications.of(alert.setClearSince(alert.getResolvedAt()).build(), end, "", "")
+                        .hasRecoveredAt())
+                .isFalse();
     }
 
     @Test

@@ -45,7 +45,7 @@ class IncidentMessageTest {
     private static AlertNotification.Builder measured() throws Exception {
         AlertNotification.Builder alert = incident();
         TextFormat.merge("""
-                service: "shop" mechanism: "limit" loss: "98% of requests to shop fail"
+                service: "shop" mechanism: "limit" loss_subject: "shop" loss: "98% of requests to shop fail"
                 page {
                   cause: "Likely cause: MariaDB on db-1 is at a limit" start { seconds: 47661 } end { seconds: 47675 }
                   lines: ["one", "two", "three", "four", "five", "six"] as_usual: "Redis on db-1"
@@ -171,14 +171,20 @@ class IncidentMessageTest {
     }
 
     @Test
+    void anUpdateIsNotTitledLikeAPage() throws Exception {
+        assertThat(text(measured().setUpdate(true))).startsWith("[UPDATE] 98% of requests to shop fail");
+    }
+
+    @Test
     void aResolutionSaysOnlyWhatEndedAndAfterHowLong() throws Exception {
         assertThat(text(measured()
                         .setStatus("resolved")
-                        .setEndsAt("1970-01-01T13:39:00Z")
-                        .setResolveReason("it no longer affects any service")))
+                        .setRecoveredAt("1970-01-01T13:39:00Z")
+                        .setEndsAt("1970-01-01T13:40:02Z")
+                        .setResolveReason("the measurements are back to normal")))
                 .isEqualTo("""
-                        [RESOLVED] 98% of requests to shop fail
-                        Ended after 24m, at 1970-01-01 13:39:00 UTC: it no longer affects any service
+                        [RESOLVED] shop has recovered
+                        Ended after 24m, at 1970-01-01 13:39:00 UTC: the measurements are back to normal
                         Open in Gossamer (cluster shop): https://mesh/#/incident/a1""");
     }
 
