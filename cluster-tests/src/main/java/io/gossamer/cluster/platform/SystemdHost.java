@@ -75,9 +75,10 @@ public record SystemdHost(Path checkout, Path directory) implements AutoCloseabl
                 .toArray(String[]::new));
     }
 
-    /** Runs a script as the host's root, and throws if it fails. */
+    /** Runs a script as the host's root, and throws if it fails. No command writes a class archive. */
     public String sh(String script) throws IOException {
-        return control("exec", "env", "GOSSAMER_CDS=off", "bash", "-ec", script);
+        return control(
+                "exec", "bash", "-ec", "[ -d /usr/lib/gossamer/lib/archives ] || export GOSSAMER_CDS=off; " + script);
     }
 
     /** Repeats a script until its output has all parts, and returns that. */

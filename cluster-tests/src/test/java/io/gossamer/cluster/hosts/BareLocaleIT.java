@@ -36,7 +36,7 @@ class BareLocaleIT {
         try (IsolatedHost host = new IsolatedHost("curl", "python3")) {
             run(host, """
         export GOSSAMER_NETWORK__SECRET='das Geheimnis fürs Büro'
-        '%s/bin/gossamer' agent --name old --bind 127.0.0.1 --data-dir /mnt/old --port-base 7501 >/mnt/old.log 2>&1 </dev/null &
+        GOSSAMER_CDS=off '%s/bin/gossamer' agent --name old --bind 127.0.0.1 --data-dir /mnt/old --port-base 7501 >/mnt/old.log 2>&1 </dev/null &
         /mnt/gossamer/bin/gossamer agent --name new --bind 127.0.0.1 --data-dir /mnt/new --join 127.0.0.1:7501 >/mnt/new.log 2>&1 </dev/null &
         """.formatted(released));
 

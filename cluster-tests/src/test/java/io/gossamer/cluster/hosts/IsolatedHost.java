@@ -72,15 +72,23 @@ public final class IsolatedHost implements AutoCloseable {
                         "unshare", "--pid", "--fork", "--kill-child", "--mount-proc", "--net", "bash", "-ec", SETUP)
                 .directory(Path.of("/").toFile())
                 .redirectErrorStream(true);
-        builder.environment()
-                .put(
-                        "DISTRIBUTION",
-                        ClusterTest.launcher().getParent().getParent().toString());
+        builder.environment().put("DISTRIBUTION", distribution().toString());
         builder.environment().put("JDK", System.getProperty("java.home"));
         holder = builder.start();
         assertThat(holder.inputReader(UTF_8).readLine()).isEqualTo("ready");
         write("/mnt/webhook.py", WEBHOOK);
         start(2099, "python3 /mnt/webhook.py");
+    }
+
+    /** The copy that {@code cluster-tests/isolated-distribution} makes has class archives. */
+    private static Path distribution() throws IOException {
+        Path built = ClusterTest.launcher().getParent().getParent();
+        Path stamp = built.resolveSibling("gossamer-isolated.stamp");
+        boolean current = Files.exists(stamp)
+                && Files.getLastModifiedTime(stamp)
+                                .compareTo(Files.getLastModifiedTime(built.resolveSibling("gossamer.stamp")))
+                        > 0;
+        return current ? built.resolveSibling("gossamer-isolated") : built;
     }
 
     /** Lets the daemons that start from now on use all that this machine's kernel offers. */
@@ -102,8 +110,6 @@ public final class IsolatedHost implements AutoCloseable {
                         "/usr/sbin:/usr/bin",
                         "JAVA_HOME",
                         "/mnt/java",
-                        "GOSSAMER_CDS",
-                        "off",
                         "GOSSAMER_JAVA_OPTS",
                         kernel + " " + System.getenv().getOrDefault("GOSSAMER_JAVA_OPTS", "")),
                 60,
@@ -116,7 +122,7 @@ public final class IsolatedHost implements AutoCloseable {
                         "--pid=/proc/" + holder.pid() + "/ns/pid_for_children",
                         "bash",
                         "-ec",
-                        script));
+                        "[ -d /mnt/gossamer/lib/archives ] || export GOSSAMER_CDS=off; " + script));
     }
 
     /** The words that run a command as another user, without any capability. */

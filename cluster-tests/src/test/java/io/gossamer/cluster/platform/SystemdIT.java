@@ -52,7 +52,6 @@ class SystemdIT {
                 mount --mkdir -t tmpfs -o size=8m tmpfs /srv/private/data
                 dpkg -i --force-unsafe-io /*.deb
                 cat >/etc/default/gossamer <<END
-                GOSSAMER_CDS=off
                 GOSSAMER_JAVA_OPTS="-XX:TieredStopAtLevel=1 -Dos.version=6.8.0"
                 GOSSAMER_HOST__PROGRAMS__ESTABLISHED_AFTER=15s
                 END
@@ -206,7 +205,7 @@ class SystemdIT {
                 systemctl enable --now redis-server
                 for port in 8001 8002 8003 8004; do client $port; done
                 ln -sf /usr/share/zoneinfo/Europe/Berlin /etc/localtime
-                printf 'TZ=Asia/Tokyo\\nGOSSAMER_CDS=off\\n@reboot root gossamer run nightly --cron "30 2 * * *" -- true; gossamer run warm --cron @reboot -- false\\n' >/etc/cron.d/jobs
+                printf 'TZ=Asia/Tokyo\\n@reboot root gossamer run nightly --cron "30 2 * * *" -- true; gossamer run warm --cron @reboot -- false\\n' >/etc/cron.d/jobs
                 systemctl start cron
                 """);
         host.await(180, "gossamer programs | grep -cE 'established +800'", "4");
