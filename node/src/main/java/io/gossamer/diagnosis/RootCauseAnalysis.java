@@ -9,6 +9,7 @@ import io.gossamer.detect.Runbook;
 import io.gossamer.diagnosis.cause.Cause;
 import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.diagnosis.cause.Explanation;
+import io.gossamer.diagnosis.cause.Phrases;
 import io.gossamer.diagnosis.incident.SymptomAlerts;
 import io.gossamer.diagnosis.sample.Period;
 import io.gossamer.diagnosis.sample.Sampler;
@@ -199,7 +200,7 @@ final class RootCauseAnalysis {
         Stream<CauseSuspect> recorded = firing.stream()
                 .sorted(Comparator.comparingLong(alert -> -alert.getPendingAt().getStateNanos()))
                 .map(alert -> alert.hasResolvedAt() || alert.hasClearSince()
-                        ? alert.getCause().toBuilder().setScore(ceiling).build()
+                        ? ended(alert).setScore(ceiling).build()
                         : alert.getCause())
                 .filter(cause -> !cause.getMechanism().isEmpty()
                         && cause.getAffectedServicesList().stream().anyMatch(service)
@@ -208,6 +209,13 @@ final class RootCauseAnalysis {
                 .sorted(Comparator.comparingDouble(suspect -> -suspect.getScore()))
                 .limit(SUSPECTS_MAX)
                 .toList();
+    }
+
+    private static CauseSuspect.Builder ended(AlertRecord alert) {
+        long endMillis = (alert.hasClearSince() ? alert.getClearSince() : alert.getResolvedAt()).getWallUnixMillis();
+        return alert.getCause().toBuilder()
+                .setSummary((alert.getLapsed() ? "Closed" : "Ended") + Phrases.at(Timestamps.fromMillis(endMillis))
+                        + ": " + alert.getCause().getSummary());
     }
 
     /** Failures that last through the whole range do not stand out from its first third, so they are taken from the analysis without it. */

@@ -213,7 +213,7 @@ class SiteFaultsTest {
         assertCause(
                 HEALTHY.replace("port: 3306 }", "port: 3307 }"),
                 "MySQL: Connection refused",
-                "MariaDB on n1 no longer listens on 0.0.0.0:3306, since 13:46:38 UTC");
+                "MariaDB on n1 no longer listens on 0.0.0.0:3306");
     }
 
     @Test
@@ -509,7 +509,7 @@ class SiteFaultsTest {
 
         assertThat(explain(looping, ""))
                 .map(CauseSuspect::getDescription)
-                .containsExactly("Redis on n1 ends soon after each start, since 13:46:52 UTC");
+                .containsExactly("Redis on n1 ends soon after each start");
     }
 
     @Test

@@ -180,6 +180,9 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
             reply.setBriefing(
                     mesh.call(BriefingsGrpc.getBriefingMethod(), request.build(), atLeast(Duration.ofSeconds(25))));
         } catch (CommandException failed) {
+            if (failed.code() == ExitCode.USAGE && !(baselineSince + baselineUntil).isEmpty()) {
+                throw failed;
+            }
             reply.getBriefingBuilder().addUnseen(String.valueOf(failed.getMessage()));
         }
     }
@@ -225,7 +228,7 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
         reply.getAlertsList().forEach(alert -> page.line(Style.Tone.WARN, "Alert " + alert));
         if (reply.getSeries() == 0) {
             page.line(
-                    causes.getTraces() + causes.getSuspectsCount() > 0
+                    node.isEmpty()
                             ? "There are no probe measurements for that time."
                             : "No measurements for that time and selection.");
         } else if (reply.getCausesCount() == 0) {

@@ -17,8 +17,10 @@ public final class ReasoningPrinter {
                         ? "   Why:"
                         : "   Why: the evidence above is all that was recorded for this suspect.");
         for (CauseSuspect.Reasoning.Step step : reasoning.getStepsList()) {
-            page.line("     " + step.getFrom() + (step.getFrom().equals(step.getTo()) ? "" : " → " + step.getTo())
-                    + (step.getEvidence().isEmpty() ? "" : ": " + step.getEvidence()));
+            String ends = step.getFrom() + (step.getFrom().equals(step.getTo()) ? "" : " → " + step.getTo());
+            String evidence = step.getEvidence();
+            page.line("     "
+                    + (evidence.startsWith(ends) ? evidence : evidence.isEmpty() ? ends : ends + ": " + evidence));
             page.line(Style.Tone.FAINT, "       " + step.getStatement() + " (" + step.getRule() + ")");
         }
         reasoning.getAssumptionsList().forEach(text -> page.line("   Assumed: " + text + "."));

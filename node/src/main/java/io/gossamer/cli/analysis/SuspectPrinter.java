@@ -6,6 +6,8 @@ import io.gossamer.cli.output.Style;
 import io.gossamer.cli.output.Units;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.proto.RootCauseReply;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -71,7 +73,8 @@ public final class SuspectPrinter {
         suspect.getEvidenceList().forEach(evidence -> page.line("   - " + evidence.getText()));
         suspect.getChangesList()
                 .forEach(change -> page.line("   Change at " + Units.time(Units.instant(change.getAt()), page.now())
-                        + ": " + change.getSummary()));
+                        + (ZoneId.systemDefault().normalized().equals(ZoneOffset.UTC) ? "" : " local time") + ": "
+                        + change.getSummary()));
         suspect.getExampleTracesList().stream()
                 .limit(1)
                 .forEach(trace -> page.line("   Example: gossamer trace " + trace));

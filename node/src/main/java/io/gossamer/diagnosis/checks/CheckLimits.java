@@ -35,6 +35,9 @@ final class CheckLimits {
     /** A rate or a queue is compared if it has this many calls or messages. */
     static final int RATE_CALLS_MIN = 15;
 
+    /** A new daemon's first minute of requests may be almost empty, so a rate needs a second one. */
+    static final long USUAL_RATE_MILLIS_MIN = 120_000;
+
     /** A known log pattern counts if it is this many times as frequent, and has as many lines. */
     static final int LOG_FACTOR = 5;
 

@@ -32,13 +32,21 @@ public record Checks(List<Finding> findings, List<Call> healthy) {
     public static Checks of(MeshSnapshot snapshot) {
         List<Finding> findings = new ArrayList<>();
         List<Call> healthy = new ArrayList<>();
+        boolean knowsRates =
+                snapshot.getUsualEndMillis() - snapshot.getUsualStartMillis() >= CheckLimits.USUAL_RATE_MILLIS_MIN;
         for (Call call : snapshot.getCallsList()) {
-            List<Finding> own = CallChecks.of(call, (snapshot.getEndMillis() - snapshot.getStartMillis()) / 1e3);
+            List<Finding> own =
+                    CallChecks.of(call, (snapshot.getEndMillis() - snapshot.getStartMillis()) / 1e3).stream()
+                            .filter(finding -> knowsRates || !(finding instanceof Finding.Busier))
+                            .toList();
             findings.addAll(own);
             if (own.isEmpty() && CallChecks.isAsUsual(call)) {
                 healthy.add(call);
             }
         }
+        // An access log has neither the requests that still wait nor, as failures, those that were given up.
+        healthy.removeIf(call ->
+                !call.hasCaller() && findings.stream().anyMatch(finding -> suffers(call.getCallee(), finding)));
         snapshot.getCallsList().stream()
                 .collect(Collectors.groupingBy(Call::getCallee, LinkedHashMap::new, Collectors.toList()))
                 .forEach((broker, calls) -> backlog(broker, calls).ifPresent(findings::add));
@@ -71,6 +79,13 @@ public record Checks(List<Finding> findings, List<Call> healthy) {
                         Finding.host(change.getHost()), change, (double) Timestamps.toMillis(change.getAt()))));
         snapshot.getLinksList().forEach(link -> findings.add(new Finding.BadLink(link, 0)));
         return new Checks(findings, healthy);
+    }
+
+    private static boolean suffers(Component server, Finding finding) {
+        return (finding instanceof Finding.Failing || finding instanceof Finding.Slow)
+                && finding.callee()
+                        .filter(callee -> callee.getName().equals(server.getName()))
+                        .isPresent();
     }
 
     /** Packets show no error inside TLS, or in a protocol that is not recognised. */

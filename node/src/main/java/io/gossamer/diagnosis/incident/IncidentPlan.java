@@ -124,7 +124,10 @@ final class IncidentPlan {
                         && !(alert.hasClearSince()
                                 && (alert.getEpisode().hasIncident() || !SymptomAlerts.isSymptom(alert))))
                 .filter(alert -> !SymptomAlerts.isFlood(alert) || !isEcho(alert))
-                .map(this::sinceItsEpisode)
+                // A passing delay of some probes must not become what a page says that users lose.
+                .filter(alert ->
+                        SymptomAlerts.isFiring(alert) || !alert.getRule().equals(Rules.TARGET_LATENCY))
+                .map(alert -> SymptomAlerts.sinceItsEpisode(alert, mesh::stateNanosOf))
                 .toList();
         List<AlertRecord> watched = current.stream()
                 .filter(alert -> outages.role(alert) == Role.COMPONENT && outages.isWatched(alert))
@@ -144,17 +147,6 @@ final class IncidentPlan {
         return flood.getEpisode().hasIncident()
                 ? !incident.getVictim().equals(flood.getKey())
                 : outages.restated(flood).isPresent();
-    }
-
-    private AlertRecord sinceItsEpisode(AlertRecord alert) {
-        long noticed = alert.getEpisode().getNoticedUnixMillis();
-        return noticed == 0
-                ? alert
-                : alert.toBuilder()
-                        .setPendingAt(alert.getPendingAt().toBuilder()
-                                .setWallUnixMillis(noticed)
-                                .setStateNanos(mesh.stateNanosOf(noticed)))
-                        .build();
     }
 
     /** The alert about the culprit speaks if it can when the page is due. Otherwise a {@code root_cause} alert does. */

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -79,10 +80,28 @@ public final class SymptomAlerts {
         return alert.getRule().equals(STUCK) || alert.getRule().equals(FLOOD);
     }
 
-    /** The service alerts and signs that are pending or firing, and whose condition has not cleared. */
+    /** An alert that stays open between episodes is pending only since its latest one. */
+    static AlertRecord sinceItsEpisode(AlertRecord alert, LongUnaryOperator stateNanosOfMillis) {
+        long noticed = alert.getEpisode().getNoticedUnixMillis();
+        return noticed == 0
+                ? alert
+                : alert.toBuilder()
+                        .setPendingAt(alert.getPendingAt().toBuilder()
+                                .setWallUnixMillis(noticed)
+                                .setStateNanos(stateNanosOfMillis.applyAsLong(noticed)))
+                        .build();
+    }
+
+    /** The service alerts and signs whose trouble goes on, each since its latest episode. */
     public static List<AlertRecord> withSigns(ControlView view) {
         return view.open().values().stream()
-                .filter(alert -> (isSymptom(alert) || isSign(alert)) && !alert.hasClearSince())
+                .filter(alert -> (isSymptom(alert) || isSign(alert))
+                        && !alert.hasClearSince()
+                        && !alert.getEpisode().getEnded())
+                .map(alert -> sinceItsEpisode(
+                        alert,
+                        millis -> alert.getPendingAt().getStateNanos()
+                                + 1_000_000 * (millis - alert.getPendingAt().getWallUnixMillis())))
                 .toList();
     }
 

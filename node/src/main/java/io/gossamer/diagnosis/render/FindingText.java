@@ -26,9 +26,10 @@ final class FindingText {
 
     /** @param endMillis of the range */
     static String of(Finding finding, long endMillis) {
-        long fromMillis = finding instanceof Finding.OfCall each ? each.call().getFromMillis() : 0;
-        return clause(finding, endMillis)
-                + (fromMillis == 0 ? "" : " (counted from " + time(fromMillis, endMillis) + ")");
+        Call call = finding instanceof Finding.OfCall each ? each.call() : Call.getDefaultInstance();
+        String counted = (call.getFromMillis() == 0 ? "" : " from " + time(call.getFromMillis(), endMillis))
+                + (call.getUntilMillis() == 0 ? "" : " until " + time(call.getUntilMillis(), endMillis));
+        return clause(finding, endMillis) + (counted.isEmpty() ? "" : " (counted" + counted + ")");
     }
 
     private static String clause(Finding finding, long endMillis) {
@@ -169,7 +170,8 @@ final class FindingText {
         return locked.waiting() == 0
                 ? locked.holder() + " has had a transaction open at " + name(locked.subject()) + since
                 : name(locked.subject()) + " has " + count(locked.waiting(), "session")
-                        + " waiting for a lock; that of " + locked.holder() + " has been " + locked.activity() + since;
+                        + " waiting for a lock; the session of " + locked.holder() + " has been "
+                        + (locked.activity().matches("[A-Z].*") ? "running " : "") + locked.activity() + since;
     }
 
     private static String noun(Call call) {

@@ -221,7 +221,7 @@ public final class Suspect {
                         && (!down.statement().isEmpty()
                                 || down.state().getState().matches("restarting|closed|loopback")));
         String condition = stated
-                ? line(reason.proof())
+                ? line(undated(reason.proof()))
                 : CauseText.of(subject, reason.mechanism().label())
                         + FindingText.reason(reason.proof(), reason.culprit())
                                 .map(words -> ": " + words)
@@ -230,6 +230,13 @@ public final class Suspect {
                 + reason.trigger()
                         .map(change -> "; " + FindingText.summary(change))
                         .orElse("");
+    }
+
+    /** A summary adds the onset. */
+    private static Finding undated(Finding finding) {
+        return finding instanceof Finding.Down down
+                ? new Finding.Down(down.state().toBuilder().clearSinceMillis().build(), down.statement(), down.weight())
+                : finding;
     }
 
     private static String signal(Finding finding) {

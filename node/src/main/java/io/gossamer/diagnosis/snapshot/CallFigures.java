@@ -37,9 +37,11 @@ final class CallFigures {
      * @param blind the nodes whose calls are missing
      * @param whole whether any other call that is not listed did not occur
      * @param fromMillis 0 unless the figures begin before the range
+     * @param untilMillis 0 unless they end after it
      */
-    private record Counted(Map<Call, CallPairStats> calls, Set<String> blind, boolean whole, long fromMillis) {
-        static final Counted NOTHING = new Counted(Map.of(), Set.of(), false, 0);
+    private record Counted(
+            Map<Call, CallPairStats> calls, Set<String> blind, boolean whole, long fromMillis, long untilMillis) {
+        static final Counted NOTHING = new Counted(Map.of(), Set.of(), false, 0, 0);
     }
 
     /** The replies about the range, the usual time and its end. */
@@ -68,7 +70,8 @@ final class CallFigures {
             Set<Call> ends = new LinkedHashSet<>(now.calls().keySet());
             ends.addAll(usual.calls().keySet());
             for (Call pair : ends) {
-                Call.Builder call = pair.toBuilder().setFromMillis(now.fromMillis());
+                Call.Builder call =
+                        pair.toBuilder().setFromMillis(now.fromMillis()).setUntilMillis(now.untilMillis());
                 Optional.ofNullable(now.calls().get(pair))
                         .or(() ->
                                 Optional.of(CallPairStats.getDefaultInstance()).filter(none -> wouldList(now, pair)))
@@ -145,7 +148,7 @@ final class CallFigures {
         if (reply.getOmitted() > 0) {
             readings.lack(Gap.Kind.PARTIAL_SOURCE, "calls");
         }
-        return new Counted(calls, blind, reply.getOmitted() == 0, 0);
+        return new Counted(calls, blind, reply.getOmitted() == 0, 0, 0);
     }
 
     private Supplier<Counted> requests(TimeRange range) {
@@ -193,7 +196,13 @@ final class CallFigures {
                 .filter(millis -> millis < periods.range().startMillis())
                 .findFirst()
                 .orElse(0);
-        return new Counted(calls, Set.of(), coverage.getMissingCount() == 0, fromMillis);
+        long untilMillis = coverage.getWidenedList().stream()
+                .filter(widened -> widened.getSource().equals("requests") && !periods.present())
+                .mapToLong(widened -> Timestamps.toMillis(widened.getEnd()))
+                .filter(millis -> millis > periods.range().endMillis())
+                .findFirst()
+                .orElse(0);
+        return new Counted(calls, Set.of(), coverage.getMissingCount() == 0, fromMillis, untilMillis);
     }
 
     private static CallPairStats figures(RequestStats row) {

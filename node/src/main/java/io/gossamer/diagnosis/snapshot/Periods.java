@@ -57,7 +57,8 @@ record Periods(TimeRange range, TimeRange usual, boolean present) {
         long from = Math.ceilDiv(asked.startMillis(), MINUTE) * MINUTE;
         long to = floor(asked.endMillis(), MINUTE);
         if (to <= from || to - from > TimeRange.DAY_MILLIS) {
-            throw CallFailure.invalid("the usual time must have from one whole minute to a day", "");
+            throw CallFailure.invalid(
+                    "the usual time must include a whole minute of the clock, and last at most a day", "");
         }
         return TimeRange.ofMillis(from, to);
     }

@@ -264,6 +264,34 @@ class IncidentPlanTest {
     }
 
     @Test
+    void aSlowTargetIsAnalysedOnlyOnceItsAlertFires() throws Exception {
+        AlertRecord.Builder slow = alert("blog", "target_latency").putLabels("target", "blog");
+        slow.setPhase(AlertPhase.PHASE_PENDING);
+        evaluate(10, Findings.NONE);
+        assertThat(plan.request().symptoms()).isEmpty();
+
+        slow.setPhase(AlertPhase.PHASE_FIRING);
+        evaluate(11, Findings.NONE);
+        assertThat(plan.request().symptoms()).hasSize(1);
+    }
+
+    @Test
+    void aQueryAnalysesAnAlertOnlyFromItsLatestEpisode() {
+        AlertRecord.Builder again = slow("shop");
+        again.getPendingAtBuilder().setWallUnixMillis(5_000).setStateNanos(SECOND);
+        again.getEpisodeBuilder().setNoticedUnixMillis(305_000);
+        slow("wiki").getEpisodeBuilder().setEnded(true);
+        ControlState state = new ControlState(ControlLimits.SHIPPED, new Tally("control"));
+        apply(state, 1, AlertChange.newBuilder().setAfter(again));
+        apply(state, 2, AlertChange.newBuilder().setAfter(slow("wiki")));
+
+        assertThat(SymptomAlerts.withSigns(state.view()))
+                .map(alert -> alert.getId() + " " + alert.getPendingAt().getWallUnixMillis() + " "
+                        + alert.getPendingAt().getStateNanos() / SECOND)
+                .containsExactly("shop 305000 301");
+    }
+
+    @Test
     void aCertainCauseOpensItsIncidentAsSoonAsASymptomFires() throws Exception {
         slow("shop").setPhase(AlertPhase.PHASE_PENDING);
         assertThat(evaluate(0, once(cause("db", 0, "shop")))).isEmpty();

@@ -92,6 +92,31 @@ class BriefingTest {
     }
 
     @Test
+    void aSiteIsNotAsUsualByItsLogWhileItsClientsGiveUp() throws Exception {
+        String logged = "calls { callee { name: 'db' } " + steady(USUAL) + " } ";
+
+        assertThat(brief(USUAL_TIME + logged).getAsUsual()).isEqualTo("db");
+        assertThat(brief(USUAL_TIME + logged + call("shop", steady(USUAL + " abandoned: 500")))
+                        .getAsUsual())
+                .isEmpty();
+    }
+
+    @Test
+    void aCountOfWholeMinutesSaysWhereItReachesBeyondTheRange() throws Exception {
+        assertThat(lines(brief(USUAL_TIME + call("shop", steady(USUAL + " failed: 500") + " until_millis: 3720000"))))
+                .singleElement()
+                .asString()
+                .endsWith("(counted until 01:02:00 UTC)");
+    }
+
+    @Test
+    void theFirstMinuteOfADaemonGivesNoUsualRate() throws Exception {
+        assertThat(lines(brief("usual_start_millis: 3480000 usual_end_millis: 3540000 "
+                        + call("shop", steady("calls: 6000 per_second: 100")))))
+                .isEmpty();
+    }
+
+    @Test
     void callsThatHaveFailedAllAlongAreNotAsUsual() throws Exception {
         BriefingReply briefing =
                 brief(USUAL_TIME + call("shop", "now { calls: 60 failed: 60 } usual { calls: 600 failed: 599 }"));
