@@ -146,8 +146,12 @@ class SystemdIT {
                 .as("processes that live for milliseconds count under their unit")
                 .containsPattern("db-1 +crunch +[1-9][\\d.]*%")
                 .containsPattern("db-1 +nightly +(0\\.)?[1-9][\\d.]*%")
-                .contains("Most memory: gossamer", "Most disk I/O: ")
+                .contains("Most memory: gossamer")
                 .doesNotContain("sha1sum");
+        assertThat(usage)
+                .as("a program has read or written")
+                .containsPattern("(?m)[1-9][\\d.]* [kMG]?B( +0 B)? +\\S+ +\\d+$");
+        assertThat(usage.contains("Most disk I/O: ")).as(usage).isNotEqualTo(usage.contains("is not counted"));
         assertThat(host.sh("gossamer query 'gossamer_program_cpu_cores > 0.005'"))
                 .contains("crunch");
     }

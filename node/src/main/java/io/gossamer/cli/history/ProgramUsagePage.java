@@ -6,6 +6,7 @@ import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
 import io.gossamer.cli.output.Words;
+import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.HostUsage;
 import io.gossamer.proto.ProgramSample;
 import io.gossamer.proto.ProgramTotals;
@@ -73,15 +74,24 @@ final class ProgramUsagePage {
                 rows,
                 row -> (double) row.getSum().getMemoryMaxBytes(),
                 row -> bytes(true, row.getSum().getMemoryMaxBytes()));
-        printLargest(page, "Most disk I/O", rows, ProgramUsagePage::io, row -> Units.bytes(io(row)));
+        boolean allIoCounted = rows.stream().allMatch(row -> row.getSum().hasReadBytes());
+        if (allIoCounted) {
+            printLargest(page, "Most disk I/O", rows, ProgramUsagePage::io, row -> Units.bytes(io(row)));
+        }
         printLargest(
                 page,
                 "Grew most",
                 rows,
                 row -> row.getMemoryGrowthBytes() < GROWTH_BYTES_MIN ? 0 : (double) row.getMemoryGrowthBytes(),
                 ProgramUsagePage::growth);
-        if (rows.stream().anyMatch(row -> !row.getSum().hasReadBytes())) {
+        if (!allIoCounted) {
             page.line("The disk I/O of some programs is not counted by themselves or their units; see docs/hosts.md.");
+        }
+        int omitted =
+                reply.getHostsList().stream().mapToInt(HostUsage::getOmitted).sum();
+        if (omitted > 0) {
+            page.line("Not listed: " + Phrases.count(omitted, "smaller program")
+                    + ". Name a node to see all of its programs.");
         }
         for (HostUsage host : reply.getHostsList()) {
             if (!host.getCopyOn().isEmpty()) {

@@ -78,6 +78,28 @@ public final class ProgramSamples {
         return samples;
     }
 
+    /**
+     * The {@code max} largest users of resources, in their given order. So that conclusions from these hold for all, it adds the program
+     * that grew most, and one whose disk I/O is not counted.
+     */
+    public static List<ProgramTotals> largest(List<ProgramTotals> all, int max) {
+        List<ProgramTotals> named = all.stream()
+                .filter(each -> !each.getSum().getName().equals(OTHER))
+                .toList();
+        Set<ProgramSample> kept = new LinkedHashSet<>(
+                bounded(named.stream().map(ProgramTotals::getSum).toList(), max));
+        named.stream()
+                .filter(each -> each.getMemoryGrowthBytes() > 0)
+                .max(Comparator.comparingLong(ProgramTotals::getMemoryGrowthBytes))
+                .ifPresent(each -> kept.add(each.getSum()));
+        named.stream()
+                .map(ProgramTotals::getSum)
+                .filter(each -> !each.hasReadBytes())
+                .findFirst()
+                .ifPresent(kept::add);
+        return named.stream().filter(each -> kept.contains(each.getSum())).toList();
+    }
+
     private static void addCounts(ProgramSample.Builder sum, ProgramSample more) {
         sum.setCpuSeconds(sum.getCpuSeconds() + more.getCpuSeconds())
                 .setRestarts(sum.getRestarts() + more.getRestarts());

@@ -9,7 +9,6 @@ import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.HostSample;
 import io.gossamer.proto.HostUsage;
 import io.gossamer.proto.HostsGrpc;
-import io.gossamer.proto.ProgramSample;
 import io.gossamer.proto.ProgramTotals;
 import io.gossamer.proto.ProgramUsageReply;
 import io.gossamer.proto.ProgramUsageRequest;
@@ -17,9 +16,7 @@ import io.gossamer.time.Clock;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Says what programs have used in a range. Each host sums up its own samples, or the holder of its copy does. */
@@ -95,17 +92,8 @@ final class ProgramUsageService {
         List<ProgramTotals> totals = ProgramSamples.totals(node, samples);
         HostUsage.Builder usage = HostUsage.newBuilder().setNode(node);
         if (request.getNode().isEmpty()) {
-            Set<String> largest =
-                    ProgramSamples.bounded(
-                                    totals.stream().map(ProgramTotals::getSum).toList(), LARGEST)
-                            .stream()
-                            .map(ProgramSample::getName)
-                            .filter(name -> !name.equals(ProgramSamples.OTHER))
-                            .collect(Collectors.toSet());
-            totals.stream()
-                    .filter(each -> largest.contains(each.getSum().getName()))
-                    .forEach(usage::addPrograms);
-            return usage;
+            List<ProgramTotals> largest = ProgramSamples.largest(totals, LARGEST);
+            return usage.addAllPrograms(largest).setOmitted(totals.size() - largest.size());
         }
         for (HostSample sample : request.getSteps() ? samples : List.<HostSample>of()) {
             if (sample.getProgramsCount() > 0) {
