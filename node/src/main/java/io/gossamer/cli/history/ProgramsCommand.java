@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "programs",
         description = {
-            "List the servers on each host, with their state and load.",
+            "List each host's servers, or what its programs used in the past.",
             "An established server alerts when it crashes or stops accepting connections.",
             "QUEUE counts connections that wait to be accepted.",
             "With --since, show what programs used in that range, and which have grown.",
