@@ -9,7 +9,7 @@ import { Card, Empty, Facts, Filter, Heading, Refusal, Table, Tag, Unreached, nu
 import { RemoveTarget, TargetButton } from "./target-form.js";
 import { TargetHistory, Uptime, UptimeBars, useUptime } from "./target-history.js";
 import { rangeOf, sinceUntil } from "./time-range.js";
-import { ago, clock, count, duration, span } from "./words.js";
+import { about, ago, clock, count, duration, span } from "./words.js";
 
 /**
  * @typedef {object} Vantage One node's result.
@@ -22,6 +22,7 @@ import { ago, clock, count, duration, span } from "./words.js";
  * @property {string} [since]
  * @property {number} [rttSecondsP50]
  * @property {Record<string, number>} phaseSeconds
+ * @property {string} [certificateStarts]
  * @property {string} [certificateEnds]
  * @property {string} certificateSubject
  *
@@ -102,7 +103,7 @@ function TargetList({ targets, total = 0, answering = 0, query, range, reload })
       html`<a href=${href("targets", [target.name])}><b>${target.name}</b></a> <span class="soft small">${labelsOf(target)}</span>${target.url !== target.name && html`<div class="small soft">${target.url}</div>`}`,
       html`<${Status} name=${target.verdict} />${since && html`<span class="small nowrap">since ${clock(since)}</span>`}<div class="small soft">${target.vantages.length ? target.vantages.find((one) => one.error)?.error : target.text}</div>`,
       html`<${UptimeBars} uptime=${uptime} name=${target.name} />`, html`<${Uptime} uptime=${uptime} name=${target.name} />`,
-      timeText(times[(times.length - 1) >> 1]), certificate && html`<${Expiry} ends=${certificate.certificateEnds} />`] };
+      timeText(times[(times.length - 1) >> 1]), certificate && html`<${Expiry} starts=${certificate.certificateStarts} ends=${certificate.certificateEnds} />`] };
   });
   const up = cut ? answering : targets.filter((target) => stateOf(target.verdict) === UP).length;
   return html`<${Heading} title="Targets" note=${targets.length > 0 && `${up} of ${Math.max(total, targets.length)} up${matching > LISTED_MAX ? `; the worst ${LISTED_MAX} are listed` : ""}`}>
@@ -124,11 +125,12 @@ function firstToExpire(target) {
   return target.vantages.filter((one) => one.certificateEnds).sort((a, b) => Date.parse(a.certificateEnds ?? "") - Date.parse(b.certificateEnds ?? ""))[0];
 }
 
-/** @param {{ends: string}} props */
-function Expiry({ ends }) {
+/** @param {{starts?: string, ends: string}} props */
+function Expiry({ starts = "1970-01-01", ends }) {
   const left = (Date.parse(ends) - nowMillis()) / 1000;
-  if (left < 0) return html`<span class="bad" title=${clock(ends)}>expired ${span(-left)} ago</span>`;
-  return html`<span class=${left < EXPIRY_WARNING_DAYS * 86400 ? "warn" : ""} title=${clock(ends)}>expires in ${span(left)}</span>`;
+  if (left < 0) return html`<span class="bad" title=${clock(ends)}>expired ${about(-left)} ago</span>`;
+  const lifetime = (Date.parse(ends) - Date.parse(starts)) / 1000;
+  return html`<span class=${left < Math.min(EXPIRY_WARNING_DAYS * 86400, lifetime / 3) ? "warn" : ""} title=${clock(ends)}>expires in ${about(left)}</span>`;
 }
 
 /** @param {{target: Target} & Context} props */
@@ -155,7 +157,7 @@ function TargetDetail({ target, query, range, reload }) {
     ${target.vantages.length > 0 && html`<${TargetHistory} target=${target} query=${query} range=${range} />`}
     <${Card} title="Settings"><${Facts} list=${[
       ["Probed from", `${target.from.replace(/^1 +any$/, "any host").replace(/^(\d+) +any$/, "any $1 hosts")}, every ${span(target.everySeconds)}, timeout ${duration(target.timeoutSeconds)}`],
-      ["Certificate", certificate && html`${certificate.certificateSubject}${" "}<${Expiry} ends=${certificate.certificateEnds} />${target.anyCertificate && " (not verified)"}`],
+      ["Certificate", certificate && html`${certificate.certificateSubject}${" "}<${Expiry} starts=${certificate.certificateStarts} ends=${certificate.certificateEnds} />${target.anyCertificate && " (not verified)"}`],
       ["Expected status", target.expectStatus],
       ["Labels", labelsOf(target)],
       ...Object.entries(target.options).sort(),

@@ -66,6 +66,12 @@ export function span(seconds) {
   return two(Math.floor(s / 86400), "d", Math.floor((s % 86400) / 3600), "h");
 }
 
+/** The rounded time until or since a date, as alerts word it. @param {number} seconds */
+export function about(seconds) {
+  const [length, unit] = seconds < 90 ? [1, "second"] : seconds < 90 * 60 ? [60, "minute"] : seconds < 2 * 86400 ? [3600, "hour"] : [86400, "day"];
+  return "about " + count(Math.round(seconds / length), unit);
+}
+
 const two = (a, unitA, b, unitB) => a + " " + unitA + (b ? " " + b + " " + unitB : "");
 
 export function bytes(value) {

@@ -67,6 +67,14 @@ public final class Durations {
         return duration.isZero() ? "0s" : text.toString();
     }
 
+    /** The rounded time until or since a date, such as "about 24 hours" or "about 5 days". */
+    public static String about(Duration duration) {
+        double seconds = (double) duration.abs().toSeconds();
+        String unit = seconds < 90 ? "second" : seconds < 90 * 60 ? "minute" : seconds < 2 * 86_400 ? "hour" : "day";
+        long count = Math.round(seconds * SECOND / unitNanos(unit, unit));
+        return String.format(Locale.ROOT, "about %,d %s%s", count, unit, count == 1 ? "" : "s");
+    }
+
     private static Duration iso(String text) {
         try {
             return limited(Duration.parse(text), text);

@@ -58,6 +58,7 @@ class TargetsBehindProxyIT extends ClusterTest {
         try (LocalServers servers = new LocalServers(directory)) {
             mesh.awaitVoters(1, 120);
             servers.certificate("site", "shop\033[2J\nFORGED", "site", 3, "IP:127.0.0.1");
+            servers.backdate("site", 3);
             servers.nginx(port, NGINX.formatted(port, daemon.port(4), port + 1));
             assertThat(cli("target", "apply", servers.write("targets.yaml", TARGETS.formatted(port + 1, port + 2))))
                     .contains("2 created");
@@ -82,7 +83,7 @@ class TargetsBehindProxyIT extends ClusterTest {
         try (Browser browser = new Browser(port)) {
             browser.open("gossamer/#/targets");
             browser.awaitText(".targets tbody", "connection refused");
-            browser.awaitText(".targets tbody", "expires in 2 d");
+            browser.awaitText(".targets tbody", "expires in about 3 days");
             assertThat(browser.violations()).isEmpty();
             browser.screenshot(Path.of("target/screenshots/targets.png"));
 

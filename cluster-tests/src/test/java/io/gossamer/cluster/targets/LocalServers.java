@@ -100,6 +100,41 @@ public final class LocalServers implements AutoCloseable {
         openssl(words.toArray(String[]::new));
     }
 
+    /** Signs the latest certificate, a self-signed one, again with a start in 2020, so that its end is near for its lifetime. */
+    public void backdate(String name, int days) throws IOException {
+        String configuration = write("ca.conf", """
+                [ca]
+                default_ca = own
+                [own]
+                database = %s
+                serial = %s
+                new_certs_dir = %s
+                default_md = sha256
+                policy = names
+                [names]
+                commonName = supplied
+                """.formatted(write("index", ""), write("serial", "01"), directory));
+        openssl(
+                "ca",
+                "-batch",
+                "-notext",
+                "-selfsign",
+                "-config",
+                configuration,
+                "-keyfile",
+                file(name + ".key"),
+                "-in",
+                file("request"),
+                "-extfile",
+                file("extensions"),
+                "-startdate",
+                "20200101000000Z",
+                "-days",
+                String.valueOf(days),
+                "-out",
+                file(name + ".pem"));
+    }
+
     static void openssl(String... arguments) throws IOException {
         Command.Outcome outcome = Command.run(
                 Map.of(),

@@ -8,11 +8,11 @@ import io.gossamer.cli.output.Page;
 import io.gossamer.cli.output.Style.Tone;
 import io.gossamer.cli.output.Units;
 import io.gossamer.cli.output.Words;
-import io.gossamer.inventory.Phrases;
 import io.gossamer.proto.OverviewsGrpc;
 import io.gossamer.proto.Risk;
 import io.gossamer.proto.UpcomingReply;
 import io.gossamer.proto.UpcomingRequest;
+import io.gossamer.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.NullMarked;
@@ -84,9 +84,6 @@ public final class UpcomingCommand extends ReadVerb<UpcomingReply> {
             return risk.getKind().equals("unwatched") ? "Not watched" : "No date";
         }
         long seconds = Math.max(0, risk.getDue().getSeconds() - now.getEpochSecond());
-        return "In about "
-                + (seconds < 2 * 86_400
-                        ? Phrases.duration((double) seconds)
-                        : Phrases.count(Math.round(seconds / 86_400.0), "day"));
+        return "In " + Durations.about(Duration.ofSeconds(seconds));
     }
 }

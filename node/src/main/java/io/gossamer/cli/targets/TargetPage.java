@@ -10,8 +10,10 @@ import io.gossamer.proto.TargetStatus;
 import io.gossamer.proto.TargetVantage;
 import io.gossamer.proto.TargetVerdict;
 import io.gossamer.proto.TargetsReply;
+import io.gossamer.text.Durations;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -153,16 +155,18 @@ final class TargetPage {
     }
 
     private static Cell certificate(TargetStatus target, Instant now) {
-        Optional<Instant> ends = target.getVantagesList().stream()
+        Optional<TargetVantage> first = target.getVantagesList().stream()
                 .filter(TargetVantage::hasCertificateEnds)
-                .map(vantage -> Units.instant(vantage.getCertificateEnds()))
-                .min(Instant::compareTo);
-        if (ends.isEmpty()) {
+                .min(Comparator.comparing(vantage -> Units.instant(vantage.getCertificateEnds())));
+        if (first.isEmpty()) {
             return Cell.of("");
         }
-        Duration left = Duration.between(now, ends.get());
+        Instant ends = Units.instant(first.get().getCertificateEnds());
+        Duration left = Duration.between(now, ends);
+        Duration lifetime = Duration.between(Units.instant(first.get().getCertificateStarts()), ends);
+        boolean soon = left.toDays() < 14 && left.compareTo(lifetime.dividedBy(3)) < 0;
         return left.isNegative()
                 ? Cell.of("expired", Tone.BAD)
-                : Cell.of("expires in " + Units.age(left.toMillis() / 1e3), left.toDays() < 14 ? Tone.WARN : Tone.GOOD);
+                : Cell.of("expires in " + Durations.about(left), soon ? Tone.WARN : Tone.GOOD);
     }
 }

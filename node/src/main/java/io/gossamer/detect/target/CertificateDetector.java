@@ -9,6 +9,7 @@ import io.gossamer.detect.Verdict;
 import io.gossamer.model.Finding;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TargetSummaryRecord;
+import io.gossamer.text.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,7 +34,7 @@ public final class CertificateDetector implements Detector {
         List<Detection> found = new ArrayList<>();
         for (TargetRecord target : picture.control().targets().values()) {
             shown(picture, target)
-                    .filter(first -> leftMillis(picture, first) < soonMillis)
+                    .filter(first -> leftMillis(picture, first) < warningMillis(first.summary()))
                     .ifPresent(first -> found.add(new Detection(finding(picture, target, first), true)));
         }
         return found;
@@ -57,13 +58,20 @@ public final class CertificateDetector implements Detector {
         return Optional.ofNullable(first);
     }
 
+    /** A short-lived certificate is not due for renewal before the last third of its lifetime. An unknown start counts as 1970. */
+    private long warningMillis(TargetSummaryRecord summary) {
+        return Math.min(
+                soonMillis, (summary.getCertificateEndsUnixMillis() - summary.getCertificateStartsUnixMillis()) / 3);
+    }
+
     private static long leftMillis(MeshPicture picture, TargetEvidence evidence) {
         return evidence.summary().getCertificateEndsUnixMillis() - picture.wallUnixMillis();
     }
 
     private Finding finding(MeshPicture picture, TargetRecord target, TargetEvidence first) {
-        long days = Duration.ofMillis(Math.abs(leftMillis(picture, first))).toDays();
-        String when = leftMillis(picture, first) < 0 ? "expired " + days + " days ago" : "expires in " + days + " days";
+        Duration left = Duration.ofMillis(leftMillis(picture, first));
+        String when =
+                left.isNegative() ? "expired " + Durations.about(left) + " ago" : "expires in " + Durations.about(left);
         TreeMap<String, String> labels = new TreeMap<>(target.getLabelsMap());
         labels.put("target", target.getName());
         return new Finding(

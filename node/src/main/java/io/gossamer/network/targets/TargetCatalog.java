@@ -142,6 +142,9 @@ final class TargetCatalog {
         if (summary.hasCertificateEndsUnixMillis()) {
             vantage.setCertificateEnds(EventLog.timestamp(summary.getCertificateEndsUnixMillis()));
         }
+        if (summary.hasCertificateStartsUnixMillis()) {
+            vantage.setCertificateStarts(EventLog.timestamp(summary.getCertificateStartsUnixMillis()));
+        }
         return vantage.build();
     }
 

@@ -40,6 +40,7 @@ import java.util.function.IntPredicate;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is made of several vantage points' words on one target. */
@@ -260,8 +261,32 @@ class TargetAlertTest {
                             .build()),
                     mesh.nowNanos);
             assertThat(summary(detector.detect(picture())))
-                    .isEqualTo(days == 13 ? "the certificate of web (CN=web) expires in 13 days" : "");
+                    .isEqualTo(days == 13 ? "the certificate of web (CN=web) expires in about 13 days" : "");
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "24, 24, ''",
+        "24, 9, ''",
+        "24, 7, expires in about 7 hours",
+        "2160, 24, expires in about 24 hours",
+        "2160, 119, expires in about 5 days",
+        "24, -1, expired about 60 minutes ago"
+    })
+    void aCertificateIsFoundOnlyInTheLastThirdOfItsLifetime(int lifetimeHours, int leftHours, String words) {
+        long ends = mesh.wallMillis + leftHours * 3_600_000L;
+        reports.accept(
+                mesh.id("n1"),
+                List.of(TargetSummaryRecord.newBuilder()
+                        .setTarget("web")
+                        .setCertificateStartsUnixMillis(ends - lifetimeHours * 3_600_000L)
+                        .setCertificateEndsUnixMillis(ends)
+                        .setCertificateSubject("CN=web")
+                        .build()),
+                mesh.nowNanos);
+        assertThat(summary(new CertificateDetector(14).detect(picture())))
+                .isEqualTo(words.isEmpty() ? "" : "the certificate of web (CN=web) " + words);
     }
 
     private List<String> pages(FallbackBook book, int seconds, TargetReach reach) {

@@ -109,6 +109,7 @@ public final class TargetProber implements AutoCloseable {
                 .firstToExpire()
                 .map(first -> new Outcome.Certificate(
                         Escape.truncate(first.getSubjectX500Principal().getName(), SUBJECT_LENGTH_MAX),
+                        first.getNotBefore().toInstant().toEpochMilli(),
                         first.getNotAfter().toInstant().toEpochMilli()));
         long allowed = run.target().record().getRttNanosMax();
         long rtt = outcome.rttNanos().orElse(0);

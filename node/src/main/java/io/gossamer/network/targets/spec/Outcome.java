@@ -31,8 +31,8 @@ public record Outcome(
         UNKNOWN
     }
 
-    /** Whose it is and until when it holds. */
-    public record Certificate(String subject, long endsUnixMillis) {}
+    /** Whose it is and when it is valid. */
+    public record Certificate(String subject, long startsUnixMillis, long endsUnixMillis) {}
 
     public Outcome {
         phaseNanos = Collections.unmodifiableSortedMap(new TreeMap<>(phaseNanos));

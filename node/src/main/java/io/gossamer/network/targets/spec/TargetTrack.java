@@ -142,6 +142,7 @@ public final class TargetTrack {
             outcome.certificate()
                     .ifPresent(certificate -> summary.setCertificateEndsUnixMillis(
                                     Math.max(0, certificate.endsUnixMillis()))
+                            .setCertificateStartsUnixMillis(Math.max(0, certificate.startsUnixMillis()))
                             .setCertificateSubject(certificate.subject()));
         });
         return summary.build();

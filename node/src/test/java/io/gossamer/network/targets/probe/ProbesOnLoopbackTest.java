@@ -201,6 +201,8 @@ class ProbesOnLoopbackTest {
             answers(lax);
             long days = (lax.getCertificateEndsUnixMillis() - System.currentTimeMillis()) / 86_400_000;
             assertThat(days).isBetween(8L, 9L);
+            assertThat(System.currentTimeMillis() - lax.getCertificateStartsUnixMillis())
+                    .isBetween(0L, 600_000L);
         } finally {
             server.stop(0);
         }
