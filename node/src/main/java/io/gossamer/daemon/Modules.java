@@ -252,7 +252,13 @@ final class Modules implements AutoCloseable {
         DatabasesModule databases =
                 add(new DatabasesModule(context, membership, hostWatch, metrics.stored(), metrics::recordOwnMetrics));
 
-        TargetsModule targets = add(new TargetsModule(context, membership, replication, links, alerting.evaluations()));
+        TargetsModule targets = add(new TargetsModule(
+                context,
+                membership,
+                replication,
+                links,
+                alerting.evaluations(),
+                target -> context.config().section(StatusPageConfig.SECTION).shows(target)));
 
         HistoryModule history =
                 add(new HistoryModule(context, store, membership, replication, links, targets, alerting));

@@ -109,6 +109,8 @@ final class OutputFile {
                             .forEach(node -> terminal.err()
                                     .println(Escape.line("warning: data from "
                                             + node.getNode().getName() + " is incomplete: " + node.getReason())));
+                    chunk.getWarningsList()
+                            .forEach(warning -> terminal.err().println(Escape.line("warning: " + warning)));
                     try {
                         chunk.getData().writeTo(out);
                     } catch (IOException e) {

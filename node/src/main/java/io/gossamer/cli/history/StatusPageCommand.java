@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
             "Write the public status page as one HTML file.",
             "It shows the targets in status_page.sites.",
             "",
-            "Example: gossamer status-page --out /var/www/status/index.html"
+            "Example: gossamer status-page --out status.html"
         })
 public final class StatusPageCommand extends Verb {
     @Mixin

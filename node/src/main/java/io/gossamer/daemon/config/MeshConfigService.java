@@ -25,6 +25,7 @@ import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.rpc.Caller;
 import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
+import io.gossamer.history.reports.StatusPageConfig;
 import io.gossamer.notify.receiver.ReceiverSettings;
 import io.gossamer.notify.receiver.ReceiverType;
 import io.gossamer.proto.ApplyConfigReply;
@@ -302,6 +303,10 @@ final class MeshConfigService {
                 .filter(warning -> !own.warnings().contains(warning))
                 .forEach(warnings::add);
         exposure(after).ifPresent(warnings::add);
+        if (changed.contains("status_page")) {
+            warnings.addAll(merged.section(StatusPageConfig.SECTION)
+                    .missingTargets(replication.control().view().targets().keySet()));
+        }
         if (changed.contains("inhibit_rules")) {
             warnings.addAll(InhibitRuleCheck.warnings(merged, replication.labelNames()));
         }

@@ -46,6 +46,11 @@ final class ChunkStream extends OutputStream implements FileSink {
     }
 
     @Override
+    public void warn(List<String> warnings) throws IOException {
+        send(FileChunk.newBuilder().addAllWarnings(warnings));
+    }
+
+    @Override
     public void write(int value) throws IOException {
         write(new byte[] {(byte) value});
     }

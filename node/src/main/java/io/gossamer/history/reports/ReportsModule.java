@@ -119,11 +119,12 @@ public final class ReportsModule implements NodeModule {
     private void writeStatusPage(FileSink sink) throws IOException {
         StatusPageSource source = statusPage();
         List<String> problems = source.problems();
-        if (!problems.isEmpty()) {
+        if (context.config().section(StatusPageConfig.SECTION).sites().isEmpty()) {
             throw CallFailure.invalid(problems.getFirst(), "");
         }
         byte[] page = source.html().getBytes(StandardCharsets.UTF_8);
         sink.open("index.html", ReportFormat.HTML.contentType, List.of()).write(page);
+        sink.warn(problems);
     }
 
     /** A new source, with a cache of its own. */

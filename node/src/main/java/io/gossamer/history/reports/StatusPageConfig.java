@@ -3,6 +3,7 @@ package io.gossamer.history.reports;
 import io.gossamer.config.ConfigKey;
 import io.gossamer.config.ConfigSection;
 import io.gossamer.config.ConfigValues;
+import io.gossamer.config.value.Nearest;
 import io.gossamer.config.value.Plurals;
 import io.gossamer.config.value.Scalars;
 import io.gossamer.config.value.ValueType;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** The {@code status_page.*} keys. */
 public record StatusPageConfig(
@@ -63,6 +65,19 @@ public record StatusPageConfig(
                         List.copyOf(sites.values()),
                         values.find(NOTE).orElse("").strip());
             });
+
+    /** A warning for each site whose target is not among these. */
+    public List<String> missingTargets(Set<String> targets) {
+        return sites.stream()
+                .filter(site -> !targets.contains(site.target()))
+                .map(site -> "status_page.sites names '" + site.target() + "', which is no target"
+                        + Nearest.hint(site.target(), targets) + ", so the page shows it as Unknown")
+                .toList();
+    }
+
+    public boolean shows(String target) {
+        return sites.stream().anyMatch(site -> site.target().equals(target));
+    }
 
     /** Registers the section. */
     public static final class Provider implements ConfigSection.Provider {

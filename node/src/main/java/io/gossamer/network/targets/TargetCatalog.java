@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -55,12 +56,18 @@ final class TargetCatalog {
     private final Supplier<MeshPicture> picture;
     private final Supplier<ControlView> control;
     private final Decisions decisions;
+    private final Predicate<String> onStatusPage;
 
     /** @param picture safe to take on any thread */
-    TargetCatalog(Supplier<MeshPicture> picture, Supplier<ControlView> control, Decisions decisions) {
+    TargetCatalog(
+            Supplier<MeshPicture> picture,
+            Supplier<ControlView> control,
+            Decisions decisions,
+            Predicate<String> onStatusPage) {
         this.picture = picture;
         this.control = control;
         this.decisions = decisions;
+        this.onStatusPage = onStatusPage;
     }
 
     TargetsReply targets(TargetsRequest request) {
@@ -377,7 +384,10 @@ final class TargetCatalog {
                     if (unchanged.hasTarget() && after.targets().containsKey(name)) {
                         throw changedMeanwhile(target);
                     }
-                    return Replies.changed("Removed target " + name);
+                    return Replies.changed("Removed target " + name
+                            + (onStatusPage.test(name)
+                                    ? "; the status page shows it as Unknown until you remove it from status_page.sites"
+                                    : ""));
                 });
     }
 }

@@ -14,6 +14,7 @@ import io.gossamer.proto.TargetsReply;
 import io.gossamer.proto.TargetsRequest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Probes targets outside the mesh, and manages their replicated list. */
@@ -31,7 +32,8 @@ public final class TargetsModule implements NodeModule {
             MembershipModule membership,
             ReplicationModule replication,
             LinksModule links,
-            Topic<MeshPicture> evaluations) {
+            Topic<MeshPicture> evaluations,
+            Predicate<String> onStatusPage) {
         this.evaluations = evaluations;
         this.scheduler = new TargetScheduler(
                 context.self(),
@@ -44,7 +46,7 @@ public final class TargetsModule implements NodeModule {
                 history::publish,
                 links.shipper()::shipTargets);
         this.picture = links.pictures()::takeOfTargets;
-        this.catalog = new TargetCatalog(picture, replication.control()::view, replication.decisions());
+        this.catalog = new TargetCatalog(picture, replication.control()::view, replication.decisions(), onStatusPage);
         this.service = new TargetService(catalog, scheduler, membership.fanout(), replication::votersToAsk);
     }
 

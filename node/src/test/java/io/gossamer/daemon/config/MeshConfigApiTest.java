@@ -6,16 +6,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.gossamer.alerting.config.NotificationConfig;
 import io.gossamer.daemon.EmbeddedNode;
 import io.gossamer.notify.receiver.ReceiverSettings;
+import io.gossamer.proto.AddTargetRequest;
 import io.gossamer.proto.ApplyConfigReply;
 import io.gossamer.proto.ApplyConfigRequest;
 import io.gossamer.proto.AuditRequest;
 import io.gossamer.proto.ConfigHistoryReply;
 import io.gossamer.proto.ConfigHistoryRequest;
 import io.gossamer.proto.ConfigVersionInfo;
+import io.gossamer.proto.FileChunk;
 import io.gossamer.proto.MeshConfigRequest;
 import io.gossamer.proto.MeshConfigurationGrpc;
+import io.gossamer.proto.RemoveTargetRequest;
+import io.gossamer.proto.ReportsGrpc;
 import io.gossamer.proto.RollbackConfigRequest;
 import io.gossamer.proto.SecurityGrpc;
+import io.gossamer.proto.StatusPageRequest;
 import io.gossamer.proto.StatusRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,6 +131,40 @@ class MeshConfigApiTest {
             assertThat(api.applyConfig(alerting("receivers: []")).getWarningsList())
                     .anyMatch(warning -> warning.contains("removes every receiver"));
             assertThat(receivers(node)).isEmpty();
+        }
+    }
+
+    @Test
+    void aSiteOfTheStatusPageThatIsNoTargetCausesAWarning(@TempDir Path directory) throws Exception {
+        try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", Map.of())) {
+            var api = MeshConfigurationGrpc.newBlockingStub(node.channel());
+            ApplyConfigRequest.Builder page =
+                    ApplyConfigRequest.newBuilder().setDocument("status_page: {sites: [{name: Shop, target: shop}]}");
+            String warning = "status_page.sites names 'shop', which is no target, so the page shows it as Unknown";
+
+            assertThat(api.applyConfig(page.setDryRun(true).build()).getWarningsList())
+                    .containsExactly(warning);
+            assertThat(api.applyConfig(page.setDryRun(false).build()).getWarningsList())
+                    .containsExactly(warning);
+            node.mesh()
+                    .addTarget(AddTargetRequest.newBuilder()
+                            .setName("shop")
+                            .setUrl("tcp://127.0.0.1:" + node.ports().grpc())
+                            .build());
+            assertThat(node.mesh()
+                            .removeTarget(RemoveTargetRequest.newBuilder()
+                                    .setName("shop")
+                                    .build())
+                            .getText())
+                    .isEqualTo(
+                            "Removed target shop; the status page shows it as Unknown until you remove it from status_page.sites");
+
+            FileChunk.Builder file = FileChunk.newBuilder();
+            ReportsGrpc.newBlockingStub(node.channel())
+                    .statusPage(StatusPageRequest.getDefaultInstance())
+                    .forEachRemaining(file::mergeFrom);
+            assertThat(file.getWarningsList()).containsExactly(warning);
+            assertThat(file.getData().toStringUtf8()).contains("Shop</h2><span class=\"state unknown\">");
         }
     }
 

@@ -12,4 +12,7 @@ public interface FileSink {
 
     /** Reports progress. Throws if the reader has gone away. */
     default void progress(long rows) throws IOException {}
+
+    /** Passes warnings about the file to a reader that can show them. */
+    default void warn(List<String> warnings) throws IOException {}
 }

@@ -46,16 +46,10 @@ public final class StatusPageSource {
 
     /** What is wrong with the settings. Any thread. */
     public List<String> problems() {
-        List<StatusPageConfig.Site> sites =
-                context.config().section(StatusPageConfig.SECTION).sites();
-        if (sites.isEmpty()) {
-            return List.of("The status page has no sites; list them in status_page.sites");
-        }
-        return sites.stream()
-                .filter(site -> !replication.control().view().targets().containsKey(site.target()))
-                .map(site -> "status_page.sites names '" + site.target()
-                        + "', which is no target; `gossamer targets` lists them")
-                .toList();
+        StatusPageConfig config = context.config().section(StatusPageConfig.SECTION);
+        return config.sites().isEmpty()
+                ? List.of("The status page has no sites; list them in status_page.sites")
+                : config.missingTargets(replication.control().view().targets().keySet());
     }
 
     /** The whole page. Blocks. */
