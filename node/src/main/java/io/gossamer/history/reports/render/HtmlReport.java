@@ -17,6 +17,9 @@ public final class HtmlReport {
             .scroll{overflow-x:auto}table{width:100%;min-width:640px;border-collapse:collapse;font-size:14px;font-variant-numeric:tabular-nums}
             th,td{padding:6px 8px;text-align:left;vertical-align:top;border-bottom:1px solid var(--rule)}td{overflow-wrap:anywhere}
             th{background:var(--panel)}.number{text-align:right;white-space:nowrap}
+            @media screen and (max-width:680px){table,tbody,tr{display:block;min-width:0}thead{display:none}
+            tr{padding:6px 0;border-bottom:1px solid var(--rule)}td,td.number{display:flex;padding:2px 0;border:0;text-align:left;white-space:normal}
+            td::before{content:attr(data-label);flex:0 0 7.5em;color:var(--muted)}}
             """;
 
     private final Markup html;
@@ -78,7 +81,8 @@ public final class HtmlReport {
             html.add("<tr>");
             for (int i = 0; i < row.size(); i++) {
                 html.add(
-                        "<td class=\"%s%s\">%s</td>",
+                        "<td data-label=\"%s\" class=\"%s%s\">%s</td>",
+                        section.headers().get(i).text(),
                         name(row.get(i).ink()),
                         section.headers().get(i).numeric() ? " number" : "",
                         row.get(i).text());
