@@ -85,6 +85,9 @@ final class AlertViews {
                 .setResolveReason(record.getResolveReason())
                 .setLapsed(record.getLapsed())
                 .setRecovering(record.getPhase() == AlertPhase.PHASE_FIRING && Paging.isRecovering(record));
+        if (record.hasClearSince()) {
+            alert.setRecoveredAt(timestamp(record.getClearSince()));
+        }
         if (record.hasUnjudgedSince() && record.getPhase() == AlertPhase.PHASE_FIRING) {
             alert.setUnconfirmedSince(timestamp(record.getUnjudgedSince()));
         }

@@ -21,6 +21,7 @@ import io.gossamer.model.ProbeCounts;
 import io.gossamer.model.Zone;
 import io.gossamer.proto.Alert;
 import io.gossamer.proto.AlertState;
+import io.gossamer.proto.PastIncident;
 import io.gossamer.proto.PastIncidentsRequest;
 import io.gossamer.storage.archive.HistoryArchive;
 import io.gossamer.storage.archive.RetentionPolicy;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -123,6 +125,39 @@ class ArchivingTest {
             passDays(archive, 3);
             assertThat(restarted.page(all, clock.wallMillis()).getIncidentsList())
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void theRecoveriesOfAnOpenAlertSurviveRestartsAndMissingEvidence() throws Exception {
+        Alert down = Alert.newBuilder()
+                .setId("a")
+                .setRule("target_down")
+                .setState(AlertState.FIRING)
+                .setFiringAt(Timestamps.fromMillis(start))
+                .build();
+        Alert blind = down.toBuilder()
+                .setUnconfirmedSince(Timestamps.fromMillis(start))
+                .build();
+        IntFunction<Alert> up = second -> down.toBuilder()
+                .setRecoveredAt(Timestamps.fromMillis(start + second * 1000L))
+                .build();
+        Alert resolved = up.apply(70).toBuilder().setState(AlertState.RESOLVED).build();
+        List<Alert> everyTenSeconds =
+                List.of(down, up.apply(10), blind, up.apply(30), down, up.apply(50), blind, resolved, resolved);
+        try (HistoryStore store = open()) {
+            var log = store.requireArchive().incidents();
+            for (int i = 0; i < everyTenSeconds.size(); i++) {
+                new IncidentArchive(log).record(List.of(everyTenSeconds.get(i)), Map.of(), start + i * 10_000L);
+            }
+            PastIncident stored = new IncidentArchive(log).related("a").getIncidents(0);
+
+            assertThat(stored.getPausesList())
+                    .containsExactly(PastIncident.Pause.newBuilder()
+                            .setStart(Timestamps.fromMillis(start + 10_000))
+                            .setEnd(Timestamps.fromMillis(start + 40_000))
+                            .build());
+            assertThat(stored.getRecoveredAt()).isEqualTo(Timestamps.fromMillis(start + 50_000));
         }
     }
 

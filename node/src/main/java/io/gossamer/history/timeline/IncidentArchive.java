@@ -29,7 +29,9 @@ import java.util.function.Consumer;
 
 /** This node's record of the alerts that fired. Any thread may read; one thread records. */
 public final class IncidentArchive {
-    static final String END_UNKNOWN = "unknown";
+    public static final String OUTAGE_RULE = "target_down";
+
+    public static final String END_UNKNOWN = "unknown";
     private static final long REFRESH_MILLIS = 300_000;
     private static final int TEXT_MAX = 400;
     private static final long DAY_MILLIS = 86_400_000;
@@ -37,6 +39,9 @@ public final class IncidentArchive {
     private static final int RELATED_MAX = 100;
 
     private static final int LINKED_READ_MAX = 2_000;
+
+    /** Keeps a page of incidents small. Further outages of one alert count as one. */
+    private static final int PAUSES_MAX = 100;
 
     private final RecordLog log;
     /** The stored incidents that have no end yet. */
@@ -78,7 +83,7 @@ public final class IncidentArchive {
                     && (incident.hasResolvedAt()
                             || Math.abs(nowMillis - Timestamps.toMillis(open.getSeenAt())) >= REFRESH_MILLIS);
             if (stale || !Objects.equals(written.get(alert.getId()), incident.hashCode())) {
-                put(incident.toBuilder()
+                put(withRecoveries(incident, nowMillis)
                         .setSeenAt(later(incident.getFiringAt(), Timestamps.fromMillis(nowMillis)))
                         .build());
             }
@@ -92,6 +97,28 @@ public final class IncidentArchive {
                         .build());
             }
         }
+    }
+
+    /** An alert knows only its present recovery, and forgets that while it has no evidence, so the stored record carries them on. */
+    private PastIncident.Builder withRecoveries(PastIncident incident, long nowMillis) throws StorageException {
+        PastIncident stored = log.get(Timestamps.toMillis(incident.getFiringAt()), incident.getId())
+                .flatMap(IncidentArchive::parse)
+                .orElse(PastIncident.getDefaultInstance());
+        PastIncident.Builder next = incident.toBuilder().addAllPauses(stored.getPausesList());
+        Alert alert = incident.getAlert();
+        boolean failing = !alert.hasRecoveredAt() && !alert.hasUnconfirmedSince() && !incident.hasResolvedAt();
+        if (!stored.hasRecoveredAt()) {
+            return alert.hasRecoveredAt() ? next.setRecoveredAt(alert.getRecoveredAt()) : next;
+        }
+        if (!failing) {
+            return next.setRecoveredAt(stored.getRecoveredAt());
+        }
+        if (incident.getRule().equals(OUTAGE_RULE) && next.getPausesCount() < PAUSES_MAX) {
+            next.addPausesBuilder()
+                    .setStart(stored.getRecoveredAt())
+                    .setEnd(later(stored.getRecoveredAt(), Timestamps.fromMillis(nowMillis)));
+        }
+        return next;
     }
 
     /** Visits the incidents, newest first. */

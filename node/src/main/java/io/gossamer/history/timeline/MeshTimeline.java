@@ -37,6 +37,7 @@ public final class MeshTimeline {
     private static final Comparator<PastIncident> BY_KNOWLEDGE = Comparator.comparing((PastIncident incident) ->
                     incident.hasResolvedAt() && !incident.getResolveReason().equals(IncidentArchive.END_UNKNOWN))
             .thenComparing(incident -> incident.hasResolvedAt() && incident.hasNotified())
+            .thenComparingInt(incident -> incident.hasResolvedAt() ? incident.getPausesCount() : 0)
             .thenComparing(PastIncident::getSeenAt, Timestamps.comparator());
 
     private final ArchiveNodes nodes;
