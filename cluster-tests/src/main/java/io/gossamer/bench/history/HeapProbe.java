@@ -47,6 +47,7 @@ final class HeapProbe implements ArchiveNodes {
             ReportsConfig config = new ReportsConfig(0.999, 0.95, List.of(), List.of(), List.of());
             new ReportBuilder(
                             this,
+                            List.of(),
                             config,
                             ReportRequest.newBuilder().setSince(range.since()).build(),
                             range.endMillis())

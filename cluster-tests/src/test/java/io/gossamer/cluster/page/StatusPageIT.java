@@ -126,7 +126,8 @@ class StatusPageIT extends ClusterTest {
                             .setTarget(true)
                             .build());
             for (PastIncident.Builder alert : List.of(
-                    alert("cause", "root_cause", "hidden-db", "").setHeadline("PostgreSQL on hidden-db has stopped"),
+                    alert("cause", "root_cause", "hidden-db", "")
+                            .setHeadline("hidden-admin is down: PostgreSQL on hidden-db has stopped"),
                     alert("outage", "target_down", "hidden-shop", "cause").setInhibited(true),
                     alert("slow", "target_latency", "hidden-shop", "cause"),
                     alert("unrelated", "target_down", "hidden-admin", ""))) {
@@ -162,9 +163,12 @@ class StatusPageIT extends ClusterTest {
             String file = servers.write("wrong.yaml", "status_page: {" + error.getKey() + "}");
             assertRefused(error.getValue(), "config", "apply", file);
         }
-        cli("config", "apply", servers.write("page.yaml", CONTENT.formatted(missingTarget)));
+        assertThat(cli("config", "apply", servers.write("page.yaml", CONTENT.formatted(missingTarget))))
+                .contains("which is no target");
         awaitPage("Help centre</h2><span class=\"state unknown\">", "The state of some services is unknown");
-        assertRefused("which is no target", "status-page", "--out", "-");
+        Path copy = directory.resolve("index.html");
+        assertThat(cli("status-page", "--out", copy.toString())).contains("warning: ", "which is no target");
+        assertThat(Files.readString(copy)).contains("Shop</h2>", "Help centre</h2><span class=\"state unknown\">");
     }
 
     private void thePastIsShownByLocalDay(Browser browser) throws IOException {
@@ -249,6 +253,8 @@ class StatusPageIT extends ClusterTest {
                 .map(PastIncident::getHeadline)
                 .hasSize(2)
                 .startsWith("PostgreSQL on hidden-db has stopped");
+        assertThat(report.getSites().getOutagesList().getLast().hasRecoveredAt())
+                .isTrue();
         cli(
                 "report",
                 "--to",
@@ -269,6 +275,11 @@ class StatusPageIT extends ClusterTest {
                         "hidden-shop was available 99.9", "with 2 outages", "Downtime\n1 h", "Incidents\n2")
                 .doesNotContain("links", "hidden-admin");
         look(browser, "site-report");
+        assertThat(
+                        browser.script(
+                                "return [...document.querySelectorAll('.scroll')].every(box => box.scrollWidth <= box.clientWidth)"))
+                .as("no table scrolls sideways on a phone")
+                .isEqualTo(true);
     }
 
     /** Checks and photographs the page on a desk and on a phone. */

@@ -1,8 +1,10 @@
 package io.gossamer.history.reports;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.config.value.Nearest;
 import io.gossamer.control.AlertTexts;
 import io.gossamer.control.Quotations;
+import io.gossamer.core.rpc.CallFailure;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.history.reports.render.Figures;
 import io.gossamer.history.series.Aggregation;
@@ -36,6 +38,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +51,7 @@ public final class ReportBuilder {
     private static final int INCIDENTS_MAX = 50;
 
     private final ArchiveNodes nodes;
+    private final List<SeriesEnd> present;
     private final ReportsConfig config;
     private final TimeRange range;
     private final EndSelector from;
@@ -59,9 +63,15 @@ public final class ReportBuilder {
         void addTo(NetworkReport.Builder report);
     }
 
-    /** Throws IllegalArgumentException for an invalid request. */
-    public ReportBuilder(ArchiveNodes nodes, ReportsConfig config, ReportRequest request, long nowMillis) {
+    /**
+     * Throws IllegalArgumentException for an invalid request.
+     *
+     * @param present the members and targets that exist now, with or without history
+     */
+    public ReportBuilder(
+            ArchiveNodes nodes, List<SeriesEnd> present, ReportsConfig config, ReportRequest request, long nowMillis) {
         this.nodes = nodes;
+        this.present = present;
         this.config = config;
         range = HistorySteps.wholeWindows(
                 TimeRange.parse(request.getSince(), request.getUntil(), Duration.ofDays(30), nowMillis));
@@ -93,6 +103,9 @@ public final class ReportBuilder {
                 .setTo(objective.to().toString())
                 .setTargets(objective.targets()));
         PeriodTotals now = PeriodTotals.of(scan, range, tables.setAllLinks(true).build());
+        Set<String> sites = now.overall.links() > 0
+                ? Set.of()
+                : now.targets.isEmpty() ? unmeasuredSites(scan) : now.targets.keySet();
         now.worstLinks.list().forEach(link -> tables.addLinks(link.getName()));
         PeriodTotals before = PeriodTotals.of(
                 scan(range.previous()),
@@ -103,8 +116,8 @@ public final class ReportBuilder {
                 .setNodes(now.overall.sources())
                 .addAllSteps(now.overall.steps(true))
                 .addAllUnreached(scan.unreached());
-        if (now.overall.links() == 0 && !now.targets.isEmpty()) {
-            addSites(now, before);
+        if (!sites.isEmpty()) {
+            addSites(sites, now, before);
         } else {
             report.addObjectives(report.getOverall());
         }
@@ -207,14 +220,47 @@ public final class ReportBuilder {
                 .setResult(config.result(figures, objective));
     }
 
+    /** The sites that a selection without measurements is about, if it has no nodes. Throws if a selector matches nothing. */
+    private Set<String> unmeasuredSites(MeshScan scan) {
+        if (scan.origins().isEmpty()) {
+            requireMatch(
+                    from,
+                    "node",
+                    present.stream().filter(end -> !end.getTarget()).toList());
+        }
+        requireMatch(to, "target or node", present);
+        List<SeriesEnd> selected = present.stream().filter(to::matches).toList();
+        return !to.isAll() && selected.stream().allMatch(SeriesEnd::getTarget)
+                ? selected.stream().map(SeriesEnd::getName).collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    private static void requireMatch(EndSelector selector, String what, List<SeriesEnd> ends) {
+        if (!selector.isAll() && ends.stream().noneMatch(selector::matches)) {
+            throw new CallFailure(
+                    CallFailure.Kind.NOT_FOUND,
+                    "no " + what + " matches '" + Escape.line(selector.toString()) + "' now or in this range"
+                            + Nearest.hint(
+                                    selector.toString(),
+                                    ends.stream().map(SeriesEnd::getName).toList()),
+                    "`gossamer targets` and `gossamer members` list the names");
+        }
+    }
+
     /** Makes this a report about sites. */
-    private void addSites(PeriodTotals now, PeriodTotals before) {
+    private void addSites(Set<String> names, PeriodTotals now, PeriodTotals before) {
         SeriesGroup all = new SeriesGroup(range, report.getStepMillis(), true);
         scan(range).run(all::add);
         MeshTimeline timeline = new MeshTimeline(nodes);
-        SiteIncidents incidents = new SiteIncidents(timeline, range, now.targets.keySet());
+        SiteIncidents incidents = new SiteIncidents(timeline, range, names);
+        if (!to.isAll()) {
+            incidents.hideOtherSites(present.stream()
+                    .filter(SeriesEnd::getTarget)
+                    .map(SeriesEnd::getName)
+                    .toList());
+        }
         SiteIncidents earlier = new SiteIncidents(timeline, range.previous(), before.targets.keySet());
-        String name = now.targets.size() == 1 ? now.targets.keySet().iterator().next() : now.targets.size() + " sites";
+        String name = names.size() == 1 ? names.iterator().next() : names.size() + " sites";
         SiteReport.Builder sites = report.getSitesBuilder()
                 .setOverall(line(
                         name, now.objectiveGroups.getFirst(), before.objectiveGroups.getFirst(), config.availability()))
@@ -248,7 +294,7 @@ public final class ReportBuilder {
         PriorityQueue<PastIncident> longest = new PriorityQueue<>(
                 Comparator.comparingLong((PastIncident incident) -> Figures.seconds(incident, report.getEnd())));
         source.accept(incident -> {
-            longest.add(incident);
+            longest.add(SiteIncidents.untilRecovery(incident));
             if (longest.size() > INCIDENTS_MAX) {
                 longest.remove();
             }

@@ -26,6 +26,7 @@ import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.proto.NetworkReport;
 import io.gossamer.proto.ReportRequest;
 import io.gossamer.proto.ReportsGrpc;
+import io.gossamer.proto.SeriesEnd;
 import io.gossamer.proto.ServiceObjective;
 import io.gossamer.proto.ServiceObjectivesRequest;
 import io.gossamer.proto.TableExportRequest;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Serves reports, exports and the status page as files, and mails scheduled reports. Has no thread while it is unused. */
 public final class ReportsModule implements NodeModule {
@@ -134,7 +136,11 @@ public final class ReportsModule implements NodeModule {
 
     private NetworkReport build(ReportRequest request) {
         return new ReportBuilder(
-                        history.nodes(), config(), request, context.clock().wallMillis())
+                        history.nodes(),
+                        presentEnds(),
+                        config(),
+                        request,
+                        context.clock().wallMillis())
                 .build(report -> {
                     traces.addServices(report);
                     report.addAllServiceObjectives(budgets.apply(ServiceObjectivesRequest.newBuilder()
@@ -142,6 +148,19 @@ public final class ReportsModule implements NodeModule {
                             .setEnd(report.getEnd())
                             .build()));
                 });
+    }
+
+    private List<SeriesEnd> presentEnds() {
+        return Stream.concat(
+                        membership.view().members().stream()
+                                .map(member -> history.nodes()
+                                        .describe(membership.directory().ref(member.id()))),
+                        replication.control().view().targets().keySet().stream()
+                                .map(name -> SeriesEnd.newBuilder()
+                                        .setName(name)
+                                        .setTarget(true)
+                                        .build()))
+                .toList();
     }
 
     private ReportsConfig config() {

@@ -3,7 +3,11 @@ package io.gossamer.history.reports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.time.TimeRange;
+import io.gossamer.history.reports.render.Figures;
+import io.gossamer.history.reports.render.HtmlReport;
 import io.gossamer.history.series.Aggregation;
 import io.gossamer.history.series.ArchiveNodes;
 import io.gossamer.history.series.EndSelector;
@@ -15,6 +19,9 @@ import io.gossamer.proto.HoldingsReply;
 import io.gossamer.proto.HoldingsRequest;
 import io.gossamer.proto.NetworkReport;
 import io.gossamer.proto.NodeRef;
+import io.gossamer.proto.PastIncident;
+import io.gossamer.proto.PastIncidentsReply;
+import io.gossamer.proto.PastIncidentsRequest;
 import io.gossamer.proto.ReportRequest;
 import io.gossamer.proto.ScanCursor;
 import io.gossamer.proto.ScanSeriesReply;
@@ -69,6 +76,7 @@ class SummedHistoryTest {
         final List<SeriesEnd> nodes = IntStream.range(0, NODES)
                 .mapToObj(i -> end("n" + i).setZone("z" + i % 3).build())
                 .toList();
+        final List<PastIncident> alerts = new ArrayList<>();
         int targets = 3;
 
         Mesh(Predicate<String> givesSums) {
@@ -82,6 +90,10 @@ class SummedHistoryTest {
         @Override
         @SuppressWarnings("unchecked") // the request's type determines the reply's
         public <Q, R> List<Unreached> askAll(MethodDescriptor<Q, R> method, Q request, BiConsumer<NodeRef, R> replies) {
+            if (request instanceof PastIncidentsRequest) {
+                replies.accept(NodeRef.getDefaultInstance(), (R)
+                        PastIncidentsReply.newBuilder().addAllIncidents(alerts).build());
+            }
             List<Unreached> unreached = new ArrayList<>();
             for (SeriesEnd node : request instanceof HoldingsRequest ? nodes : List.<SeriesEnd>of()) {
                 NodeRef ref = NodeRef.newBuilder()
@@ -143,6 +155,7 @@ class SummedHistoryTest {
                             IntStream.range(0, request.getTargets() ? ownTargets : 0)
                                     .mapToObj(i -> end("t" + i).setTarget(true).build()))
                     .filter(end -> !end.getId().equals(request.getOrigin()))
+                    .filter(EndSelector.parse(request.getTo())::matches)
                     .toList();
             ScanSeriesReply.Builder page = ScanSeriesReply.newBuilder();
             if (request.hasCursor()) {
@@ -183,7 +196,11 @@ class SummedHistoryTest {
 
     private static NetworkReport report(Mesh mesh, String since) {
         return new ReportBuilder(
-                        mesh, CONFIG, ReportRequest.newBuilder().setSince(since).build(), NOW_MILLIS)
+                        mesh,
+                        List.of(),
+                        CONFIG,
+                        ReportRequest.newBuilder().setSince(since).build(),
+                        NOW_MILLIS)
                 .build(report -> {});
     }
 
@@ -234,5 +251,94 @@ class SummedHistoryTest {
         request.getScanBuilder().setEndUnixMillis(TimeRange.DAY_MILLIS).setStepMillis(10_000);
 
         assertThatThrownBy(() -> Aggregation.fold(request.build())).hasMessageContaining("at most 2000 steps");
+    }
+
+    /** The targets with history, t0 to t2, and all nodes but n0 have been removed. */
+    private NetworkReport selected(String from, String to) {
+        List<SeriesEnd> present = List.of(
+                Mesh.end("n0").build(),
+                Mesh.end("shop").setTarget(true).build(),
+                Mesh.end("t1-admin").setTarget(true).build());
+        ReportRequest request = ReportRequest.newBuilder()
+                .setSince("1h")
+                .setFrom(from)
+                .setTo(to)
+                .build();
+        return new ReportBuilder(paged, present, CONFIG, request, NOW_MILLIS).build(report -> {});
+    }
+
+    private static Timestamp at(int seconds) {
+        return Timestamps.fromMillis(NOW_MILLIS - 1_000_000 + seconds * 1000L);
+    }
+
+    private static PastIncident.Builder down(String site) {
+        return PastIncident.newBuilder()
+                .setId("down-" + site.hashCode())
+                .setRule("target_down")
+                .setSubject(site)
+                .setSummary(site + " is down from n0")
+                .setFiringAt(at(0));
+    }
+
+    @Test
+    void aSelectorMustMatchSomethingThatExistsOrHasHistory() {
+        paged.alerts.add(down("t0").build());
+
+        assertThatThrownBy(() -> selected("", "shpo"))
+                .hasMessage("no target or node matches 'shpo' now or in this range (did you mean 'shop'?)");
+        assertThatThrownBy(() -> selected("m0", ""))
+                .hasMessage("no node matches 'm0' now or in this range (did you mean 'n0'?)");
+        assertThat(selected("n5", "t1").getTitle()).isEqualTo("Availability of t1");
+        assertThat(selected("", "n5").getOverall().getLinks()).isEqualTo(NODES - 2);
+        assertThat(HtmlReport.render(selected("", "shop")))
+                .as("a site without measurements")
+                .contains("Availability of shop")
+                .doesNotContain("t0");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            nginx on n0 | t1-admin is down: nginx on n0 has stopped | nginx on n0 has stopped
+            nginx on n0 | t0 is down: nginx on n0 has stopped       | nginx on n0 has stopped
+            nginx on n0 | t1 is down: nginx on n0 has stopped       | t1 is down: nginx on n0 has stopped
+            nginx on n0 | t1-admin is down; cause unclear           | t1 is down from n0
+            t0          | t1 is down: calls to t0 fail              | t1 is down from n0
+            t0          | ''                                        | t1 is down from n0
+            """)
+    void aSitesReportNamesNoOtherSite(String subject, String headline, String cause) {
+        paged.alerts.add(PastIncident.newBuilder()
+                .setId("cause")
+                .setRule("root_cause")
+                .setSubject(subject)
+                .setHeadline(headline)
+                .setSummary(subject + " has stopped; affects t0, t1 and t1-admin.")
+                .setService("t1-admin")
+                .setFiringAt(at(0))
+                .build());
+        Stream.of("t0", "t1")
+                .forEach(site -> paged.alerts.add(down(site).setCauseId("cause").build()));
+
+        NetworkReport report = selected("", "t1");
+
+        assertThat(report.getSites().getOutagesList())
+                .map(PastIncident::getHeadline)
+                .containsExactly(cause);
+        assertThat(report.getIncidentsList()).map(PastIncident::getSummary).containsExactly(cause);
+        assertThat(report.toString()).doesNotContain("t0", "t1-admin");
+    }
+
+    @Test
+    void outagesLastAsLongAsTheSiteWasDownThoughTheirAlertStaysOpen() {
+        paged.alerts.add(down("t1")
+                .addPauses(PastIncident.Pause.newBuilder().setStart(at(35)).setEnd(at(200)))
+                .setRecoveredAt(at(240))
+                .build());
+
+        NetworkReport report = selected("", "t1");
+
+        assertThat(report.getSites().getOutagesList())
+                .map(outage -> Figures.duration(outage, report.getEnd()))
+                .containsExactly("35 s", "40 s");
+        assertThat(HtmlReport.render(report)).contains("with 2 outages").doesNotContain("ongoing");
     }
 }

@@ -296,7 +296,7 @@ public final class ReportLayout {
         SiteReport sites = report.getSites();
         return section(
                 "Outages",
-                ("An outage lasts from the moment when most nodes got no answer until its alert was resolved. "
+                ("An outage lasts from the moment when most nodes got no answer until they got one again. "
                                 + longest(sites.getOutagesCount(), sites.getOutageCount()))
                         .strip(),
                 "No outages were recorded.",
