@@ -26,6 +26,7 @@ import io.gossamer.proto.HistorySumsGrpc;
 import io.gossamer.proto.NetworkReport;
 import io.gossamer.proto.ReportRequest;
 import io.gossamer.proto.ReportsGrpc;
+import io.gossamer.proto.SeriesEnd;
 import io.gossamer.proto.ServiceObjective;
 import io.gossamer.proto.ServiceObjectivesRequest;
 import io.gossamer.proto.TableExportRequest;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Serves reports, exports and the status page as files, and mails scheduled reports. Has no thread while it is unused. */
 public final class ReportsModule implements NodeModule {
@@ -119,11 +121,12 @@ public final class ReportsModule implements NodeModule {
     private void writeStatusPage(FileSink sink) throws IOException {
         StatusPageSource source = statusPage();
         List<String> problems = source.problems();
-        if (!problems.isEmpty()) {
+        if (context.config().section(StatusPageConfig.SECTION).sites().isEmpty()) {
             throw CallFailure.invalid(problems.getFirst(), "");
         }
         byte[] page = source.html().getBytes(StandardCharsets.UTF_8);
         sink.open("index.html", ReportFormat.HTML.contentType, List.of()).write(page);
+        sink.warn(problems);
     }
 
     /** A new source, with a cache of its own. */
@@ -133,7 +136,11 @@ public final class ReportsModule implements NodeModule {
 
     private NetworkReport build(ReportRequest request) {
         return new ReportBuilder(
-                        history.nodes(), config(), request, context.clock().wallMillis())
+                        history.nodes(),
+                        presentEnds(),
+                        config(),
+                        request,
+                        context.clock().wallMillis())
                 .build(report -> {
                     traces.addServices(report);
                     report.addAllServiceObjectives(budgets.apply(ServiceObjectivesRequest.newBuilder()
@@ -141,6 +148,19 @@ public final class ReportsModule implements NodeModule {
                             .setEnd(report.getEnd())
                             .build()));
                 });
+    }
+
+    private List<SeriesEnd> presentEnds() {
+        return Stream.concat(
+                        membership.view().members().stream()
+                                .map(member -> history.nodes()
+                                        .describe(membership.directory().ref(member.id()))),
+                        replication.control().view().targets().keySet().stream()
+                                .map(name -> SeriesEnd.newBuilder()
+                                        .setName(name)
+                                        .setTarget(true)
+                                        .build()))
+                .toList();
     }
 
     private ReportsConfig config() {
