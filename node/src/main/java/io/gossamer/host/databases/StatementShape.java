@@ -31,7 +31,9 @@ final class StatementShape {
     private static final String VALUE = "(?:-?\\?|(?i:NULL|DEFAULT)\\b)";
     private static final Pattern VALUES = Pattern.compile(VALUE + "(?: ?, ?" + VALUE + ")++");
     private static final Pattern ROWS = Pattern.compile("\\(\\?\\)(?: ?, ?\\(\\?\\))++");
-    private static final Pattern CUT_LIST = Pattern.compile("(?<=\\?|\\?\\)) ?, ?\\(?\\??,? ?$");
+
+    /** What remains of the next value or row where a list is cut off. */
+    private static final Pattern CUT_LIST = Pattern.compile("(?<=\\?|\\?\\)) ?,(?: ?\\(\\??,?)? ?$");
 
     private final String sql;
     private final boolean postgres;

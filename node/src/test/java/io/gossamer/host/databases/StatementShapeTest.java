@@ -28,6 +28,9 @@ class StatementShapeTest {
             SELECT a FROM t WHERE b IN (42, -42, NULL,'secret')    | SELECT a FROM t WHERE b IN (?)
             INSERT INTO t VALUES (42, 'secret'), (42, DEFAULT)     | INSERT INTO t VALUES (?)
             INSERT INTO t VALUES (42, 'secret'), (42, 'secret      | INSERT INTO t VALUES (?)
+            INSERT INTO t VALUES (42, 'secret'), (42,              | INSERT INTO t VALUES (?)
+            INSERT INTO t VALUES (42, 'secret'),                   | INSERT INTO t VALUES (?)
+            SELECT pg_sleep(42), 'secret', 42                      | SELECT pg_sleep(?), ?
             SAVEPOINT s14042_x1                                    | SAVEPOINT s?_x1
             ALTER ROLE app PASSWORD 'secret'                       | ALTER ROLE app PASSWORD ?
             """)
