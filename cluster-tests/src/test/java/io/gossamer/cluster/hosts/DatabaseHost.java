@@ -98,7 +98,9 @@ public final class DatabaseHost implements AutoCloseable {
     }
 
     public void connect(String socket) throws IOException {
-        assertThat(gossamer("databases connect --yes " + socket)).contains("Connected ");
+        assertThat(gossamer("databases connect --yes " + socket))
+                .contains("Connected ")
+                .doesNotContain("ERROR", "NOTICE");
     }
 
     @Override

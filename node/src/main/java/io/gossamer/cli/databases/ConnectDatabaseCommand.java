@@ -121,7 +121,7 @@ public final class ConnectDatabaseCommand extends Verb {
                     ExitCode.NO,
                     "nothing was changed; add --yes, or run these statements yourself and repeat this command");
         }
-        // One statement may fail because the role exists, so only the next login tells whether it worked.
+        // A replica refuses the statements, but may have the role by now, so the next login decides.
         String complaint = role.create();
         if (!complaint.isEmpty()) {
             terminal().err().println(Escape.lines(complaint));

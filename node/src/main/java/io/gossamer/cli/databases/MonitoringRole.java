@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * The statements that make the daemon's role, and the server's own client that runs them as its administrator. They are composed here,
- * because root must not run what the daemon sends.
+ * The statements that make or repair the daemon's role, and the server's own client that runs them as its administrator. They are
+ * composed here, because root must not run what the daemon sends. An existing role may have other users, so it gets no connection limit.
  */
 record MonitoringRole(List<String> statements, List<String> client) {
     private static final int CLIENT_SECONDS_MAX = 20;
@@ -39,7 +39,12 @@ record MonitoringRole(List<String> statements, List<String> client) {
                 System.getProperty("user.name").equals("root") ? List.of("runuser", "-u", owner, "--") : List.of();
         String port = String.valueOf(socket.postgresPort().getAsInt());
         return new MonitoringRole(
-                List.of("CREATE ROLE " + role + " LOGIN CONNECTION LIMIT 2;", "GRANT pg_monitor TO " + role + ";"),
+                List.of(
+                        "SET client_min_messages = warning;",
+                        "DO $$ BEGIN CREATE ROLE " + role
+                                + " CONNECTION LIMIT 2; EXCEPTION WHEN duplicate_object THEN END $$;",
+                        "ALTER ROLE " + role + " LOGIN;",
+                        "GRANT pg_monitor TO " + role + ";"),
                 Stream.concat(
                                 asOwner.stream(),
                                 Stream.of("psql", "-Xqw", "-h", socket.directory(), "-p", port, "postgres"))
@@ -59,7 +64,8 @@ record MonitoringRole(List<String> statements, List<String> client) {
                                         "SET sql_log_bin = 0;",
                                         "CREATE USER IF NOT EXISTS " + account + " IDENTIFIED WITH "
                                                 + (maria ? "unix_socket" : "auth_socket")
-                                                + " WITH MAX_USER_CONNECTIONS 2;"),
+                                                + " WITH MAX_USER_CONNECTIONS 2;",
+                                        "ALTER USER " + account + " ACCOUNT UNLOCK;"),
                                 grants.map(grant -> "GRANT " + grant + " TO " + account + ";"))
                         .toList(),
                 List.of(maria ? "mariadb" : "mysql", "--protocol=socket", "--socket=" + socket.path()));

@@ -70,7 +70,10 @@ record Dialect(
             "BLOCKING_ENGINE_TRANSACTION_ID FROM performance_schema.data_lock_waits",
             "SHOW REPLICA STATUS");
 
-    /** Only row locks have a known holder. Transactions that have not written share the id 0. */
+    /**
+     * Only row locks have a known holder. Transactions that have not written share the id 0. The setup reads the tables of locks, which
+     * fails without the grants. The list of sessions would only hide the others.
+     */
     private static Dialect mysql(String timeout, String blockers, String replicas) {
         String sessions = " FROM information_schema.PROCESSLIST ";
         String transactions = "JOIN information_schema.INNODB_TRX ON trx_mysql_thread_id = ID ";
@@ -78,7 +81,11 @@ record Dialect(
         String ofClients = "USER NOT IN ('system user', 'event_scheduler')";
         String statement = "LEFT(INFO, " + StatementShape.READ_MAX + ") AS statement, TIME AS seconds";
         return new Dialect(
-                List.of("SET SESSION " + timeout + ", time_zone = 'SYSTEM'", "SET SESSION TRANSACTION READ ONLY"),
+                List.of(
+                        "SET SESSION " + timeout + ", time_zone = 'SYSTEM'",
+                        "SET SESSION TRANSACTION READ ONLY",
+                        "SELECT count(*) FROM information_schema.INNODB_TRX",
+                        "SELECT " + blockers + " LIMIT 1"),
                 "SELECT " + statement + sessions + "WHERE COMMAND IN ('Query', 'Execute') AND INFO IS NOT NULL AND "
                         + ofClients + " AND ID <> CONNECTION_ID() LIMIT 1000",
                 "SELECT count(*) AS waiting, max(TIME) AS seconds" + sessions + "LEFT " + transactions

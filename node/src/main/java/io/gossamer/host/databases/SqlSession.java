@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -35,7 +36,10 @@ final class SqlSession implements AutoCloseable {
     /** The SQLSTATEs of a failed login and of a missing privilege. */
     private static final String NOT_ALLOWED = "28...|42000|42501";
 
-    /** Those of a shutdown and of a crash. */
+    /** MariaDB's and MySQL's error numbers for a locked account, which has no SQLSTATE of its own. */
+    private static final Set<Integer> ACCOUNT_LOCKED = Set.of(4151, 3118);
+
+    /** The SQLSTATEs of a shutdown and of a crash. */
     private static final String ENDED = "57P0[12]|08S01";
 
     /** The values of one row as text, without those that are NULL. */
@@ -158,7 +162,7 @@ final class SqlSession implements AutoCloseable {
                 ? postgres.getErrorMessage()
                 : String.valueOf(error.getMessage()).replaceAll("^\\{errorMessage=|, errorCode=.*", "");
         String text = Escape.truncate(Escape.line(message), 160);
-        return hasState(error, NOT_ALLOWED)
+        return hasState(error, NOT_ALLOWED) || ACCOUNT_LOCKED.contains(error.getErrorCode())
                 ? new Failure(Failure.Kind.DENIED, "denies access: " + text, cause)
                 : new Failure(Failure.Kind.ERROR, "reports an error: " + text, cause);
     }
