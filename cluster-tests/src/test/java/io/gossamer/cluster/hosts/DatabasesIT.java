@@ -234,10 +234,19 @@ class DatabasesIT {
                 "ALTER ROLE nobody NOLOGIN; SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'nobody'");
         awaitPage(
                 "firing", "host_blind: .*PostgreSQL on db-1 denies access: role \"nobody\" is not permitted to log in");
-        db.psql(5432, "DROP ROLE nobody");
+        assertThat(host.get("upcoming").toString())
+                .containsPattern("unwatched[^}]*PostgreSQL on db-1 denies access[^}]*databases connect " + POSTGRES);
         db.connect(POSTGRES);
         awaitPage("resolved", "host_blind");
         assertThat(host.summaries("firing")).hasSize(1);
+        assertThat(host.get("upcoming").toString()).doesNotContain("denies access");
+
+        // The daemon's open session keeps its privileges, so only the new login of the command meets these.
+        db.mariadb(3306, "REVOKE PROCESS ON *.* FROM nobody@localhost");
+        db.connect("/run/mysqld/3306.sock");
+        assertThat(db.mariadb(3306, "SHOW GRANTS FOR nobody@localhost")).contains("GRANT PROCESS");
+        db.mariadb(3306, "ALTER USER nobody@localhost ACCOUNT LOCK");
+        db.connect("/run/mysqld/3306.sock");
 
         host.run("sed -i '1i local all nobody scram-sha-256' /mnt/pg/5432/pg_hba.conf");
         db.pgCtl(5432, "reload");

@@ -11,6 +11,7 @@ import io.gossamer.core.rpc.Permission;
 import io.gossamer.core.rpc.RpcRegistry;
 import io.gossamer.core.time.TimeRange;
 import io.gossamer.host.watch.HostWatchModule;
+import io.gossamer.inventory.RiskKind;
 import io.gossamer.inventory.SocketPath;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.promql.model.SeriesSource;
@@ -92,10 +93,14 @@ public final class DatabasesModule implements NodeModule {
                 (socket, caller) -> disconnect(socket));
         MultiCollector series = () -> DatabaseSeries.of(monitors.values());
         registry.metrics().meters().getPrometheusRegistry().register(series);
-        registry.addProblems(() -> Stream.concat(
-                        fileProblems.stream(),
-                        states().filter(each -> !each.getProblem().isEmpty()).map(DatabasesModule::withStep))
-                .toList());
+        registry.addProblems(
+                () -> Stream.concat(fileProblems.stream(), unreadable().map(DatabasesModule::withStep))
+                        .toList());
+        host.addRisks(() -> unreadable()
+                .map(each -> RiskKind.UNWATCHED
+                        .of(node, each.getSocket(), step(each))
+                        .setSummary(each.getProblem())
+                        .build()));
         host.addRules((conditions, config) -> states().forEach(each -> DatabaseRules.judge(each, conditions, config)));
         host.annotateWith(this::suggest);
         // A server that is down or hung has the alerts of any program.
@@ -107,12 +112,19 @@ public final class DatabasesModule implements NodeModule {
                         .findFirst());
     }
 
+    private Stream<Database> unreadable() {
+        return states().filter(each -> !each.getProblem().isEmpty());
+    }
+
     private static String withStep(Database database) {
-        return database.getProblem() + ". "
-                + (database.getDenied()
-                        ? "Run `gossamer databases connect " + database.getSocket() + "` on that host."
-                        : "If it is gone for good, run `gossamer databases disconnect " + database.getSocket()
-                                + "` on that host.");
+        return database.getProblem() + ". " + step(database);
+    }
+
+    private static String step(Database database) {
+        return database.getDenied()
+                ? "Run `gossamer databases connect " + database.getSocket() + "` on that host."
+                : "If it is gone for good, run `gossamer databases disconnect " + database.getSocket()
+                        + "` on that host.";
     }
 
     @Override

@@ -55,6 +55,7 @@ import io.gossamer.proto.OverviewsGrpc;
 import io.gossamer.proto.Program;
 import io.gossamer.proto.ProgramsReply;
 import io.gossamer.proto.ProgramsRequest;
+import io.gossamer.proto.Risk;
 import io.gossamer.proto.SocketSample;
 import io.gossamer.proto.UpcomingRequest;
 import io.gossamer.storage.database.StorageException;
@@ -115,6 +116,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
     private volatile Pods pods = Pods.NONE;
     private volatile UnaryOperator<HostPrograms> annotator = UnaryOperator.identity();
     private volatile BiConsumer<Conditions, GossamerConfig> moreRules = (conditions, config) -> {};
+    private volatile Supplier<Stream<Risk>> moreRisks = Stream::empty;
     private volatile long urgentUntilNanos;
     private final BlindSources blind;
     private final UnitJournal journal = new UnitJournal();
@@ -372,6 +374,12 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
         moreRules = moreRules.andThen(rules);
     }
 
+    /** Adds to what will need attention on this host. It must not block. Must be called before {@link #start}. */
+    public void addRisks(Supplier<Stream<Risk>> additions) {
+        Supplier<Stream<Risk>> earlier = moreRisks;
+        moreRisks = () -> Stream.concat(earlier.get(), additions.get());
+    }
+
     public boolean isEnabled() {
         return enabled;
     }
@@ -489,6 +497,7 @@ public final class HostWatchModule implements NodeModule, LocalPrograms {
                                     .ifPresent(reply::addRisks));
                     try {
                         return reply.addAllRisks(present)
+                                .addAllRisks(moreRisks.get().toList())
                                 .addAllRisks(new Forecasts(node, range -> hosts.readWithPrograms(range, 0), now)
                                         .risks(
                                                 watch::watchesMount,
