@@ -32,7 +32,11 @@ record Mount(String path, String device, String type, boolean readOnly, boolean 
     private static final Pattern SYSTEM = Pattern.compile(
             "/(proc|sys|snap|var/snap|var/lib/snapd|run/(user|credentials|snapd|netns|docker|containerd|systemd|secrets))(/.*)?|/dev(?!/shm$)(/.*)?"
                     + "|/etc/(hosts|hostname|resolv\\.conf)");
-    private static final Pattern OF_CONTAINERS = Pattern.compile("/var/lib/(docker|containers|containerd|kubelet)/.*");
+
+    /** A tmpfs here belongs to a container, or hides other services' directories from a unit with {@code DynamicUser=}. */
+    private static final Pattern OF_SANDBOXES =
+            Pattern.compile("/var/lib/(docker|containers|containerd|kubelet)/.*|/var/(lib|cache|log)/private");
+
     private static final Pattern ESCAPE = Pattern.compile("\\\\([0-3][0-7]{2})");
 
     private record Line(Mount mount, String root) {}
@@ -114,6 +118,6 @@ record Mount(String path, String device, String type, boolean readOnly, boolean 
     private boolean holdsData() {
         return !NO_DATA.contains(type)
                 && !SYSTEM.matcher(path).matches()
-                && !(type.equals("tmpfs") && OF_CONTAINERS.matcher(path).matches());
+                && !(type.equals("tmpfs") && OF_SANDBOXES.matcher(path).matches());
     }
 }

@@ -255,6 +255,16 @@ class ResourceRulesTest {
     }
 
     @Test
+    void theDaemonsSandboxIsLeftOutButNotTheDiskOfItsData() {
+        assertThat(Mount.parse("""
+                30 1 0:60 / /var/lib/private ro - tmpfs tmpfs rw,size=4096k
+                31 1 0:61 / /var/cache/private ro - tmpfs tmpfs rw,size=4096k
+                32 1 0:62 / /var/log/private ro - tmpfs tmpfs rw,size=4096k
+                33 30 8:17 / /var/lib/private/gossamer rw - ext4 /dev/sdb1 rw
+                """)).extracting(Mount::path).containsExactly("/var/lib/private/gossamer");
+    }
+
+    @Test
     void aHungMountIsAskedOnceAndDoesNotHideTheOthers() throws Exception {
         AtomicInteger asked = new AtomicInteger();
         Semaphore never = new Semaphore(0);
