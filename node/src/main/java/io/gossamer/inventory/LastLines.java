@@ -150,6 +150,14 @@ public final class LastLines {
         return lines.isEmpty() ? "" : LEAD_IN + quote(lines.get(lines.size() - 1));
     }
 
+    /** The lines that a summary does not already quote in full. */
+    public static List<String> notQuotedIn(String summary, List<String> lines) {
+        return lines.stream()
+                .filter(line -> !summary.contains('"' + Quotation.withoutHeader(line) + '"'))
+                .distinct()
+                .toList();
+    }
+
     private static String quote(String line) {
         return '"' + Quotation.shorten(Quotation.withoutHeader(line), QUOTATION_LENGTH_MAX) + '"';
     }

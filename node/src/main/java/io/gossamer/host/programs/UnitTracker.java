@@ -406,7 +406,7 @@ final class UnitTracker {
                         + (waiting.isEmpty() ? "" : "; " + waiting + " cannot start without it")
                         + LastLines.endingWithError(lines))
                 .clearEvidence()
-                .addAllEvidence(lines.stream().distinct().toList())
+                .addAllEvidence(LastLines.notQuotedIn(condition.getSummary(), lines))
                 .build();
     }
 

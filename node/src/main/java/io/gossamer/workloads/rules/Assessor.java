@@ -1,6 +1,7 @@
 package io.gossamer.workloads.rules;
 
 import io.gossamer.inventory.HostRule;
+import io.gossamer.inventory.LastLines;
 import io.gossamer.workloads.model.ClusterNode;
 import io.gossamer.workloads.model.Pod;
 import io.gossamer.workloads.model.WarningEvent;
@@ -70,8 +71,11 @@ final class Assessor {
                             trouble -> rules.sentence(workload, trouble) + neededBy(dependants.get(workload.id)))
                     .orElse("");
             List<String> ofPod = due.flatMap(Trouble::pod)
-                    .map(pod ->
-                            evidence(workload, pod, rules.reports().apply(pod).getLastLinesList()))
+                    .map(pod -> evidence(
+                            workload,
+                            pod,
+                            LastLines.notQuotedIn(
+                                    summary, rules.reports().apply(pod).getLastLinesList())))
                     .orElse(List.of());
             found.put(
                     workload.id.key(),

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.gossamer.inventory.HostWatchConfig;
 import io.gossamer.proto.HostCondition;
 import io.gossamer.proto.Program;
+import io.gossamer.storage.trace.Attributes;
+import io.gossamer.storage.trace.LogEntry;
+import io.gossamer.storage.trace.Origin;
+import io.opentelemetry.proto.common.v1.AnyValue;
+import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
@@ -67,6 +72,21 @@ class UnitTrackerTest implements UnitTracker.Manager {
         assertThat(pass(600)).extracting(HostCondition::getRule).containsExactly("unit_failed");
         set("dump", INACTIVE + " TriggeredBy=dump.timer");
         assertThat(pass(2)).isEmpty();
+    }
+
+    @Test
+    void theLineInTheSummaryIsNotRepeatedAsEvidence() {
+        for (String line : List.of("importing", "cannot reach the share")) {
+            LogRecord log = LogRecord.newBuilder()
+                    .setBody(AnyValue.newBuilder().setStringValue(line))
+                    .addAttributes(Attributes.of("systemd.unit", "import.service"))
+                    .build();
+            journal.add(List.of(new LogEntry(Origin.of("import"), log)));
+        }
+        set("import", FAILED);
+        HostCondition alert = pass(20).getFirst();
+        assertThat(alert.getSummary()).endsWith("; last line: \"cannot reach the share\"");
+        assertThat(alert.getEvidenceList()).containsExactly("importing");
     }
 
     @Test
