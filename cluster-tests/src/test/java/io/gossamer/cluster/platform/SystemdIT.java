@@ -89,7 +89,11 @@ class SystemdIT {
                 printf '[Timer]\\nOnCalendar=2090-01-01 02:00\\n' >/etc/systemd/system/nightly.timer
                 unit crunch 'while :; do head -c 20M /dev/zero | sha1sum; sleep 1; done >/dev/null'
                 touch /run/reboot-required
-                systemctl start worker dump.timer ledger nightly.timer crunch
+                for name in never typo; do unit $name true Type=oneshot; done
+                printf '[Timer]\\nOnUnitActiveSec=1min\\n' >/etc/systemd/system/never.timer
+                printf '[Timer]\\nOnCalendar=dayly\\n[Install]\\nWantedBy=timers.target\\n' >/etc/systemd/system/typo.timer
+                systemctl enable typo.timer
+                systemctl start worker dump.timer ledger nightly.timer never.timer crunch
                 fallocate -l 8M /home/big
                 """);
         host.await(60, "gossamer token create test --role admin >/root/token && echo created", "created");
@@ -168,6 +172,8 @@ class SystemdIT {
                         "dump.service on db-1 failed",
                         "old.service on db-1 has failed",
                         "Job nightly.timer on db-1 succeeded",
+                        "never.timer on db-1 is active, but has no next run",
+                        "typo.timer on db-1 cannot run",
                         "In about 20 days",
                         "The certificate of shop expires",
                         "db-1 needs a reboot",

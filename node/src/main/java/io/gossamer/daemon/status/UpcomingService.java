@@ -7,7 +7,6 @@ import io.gossamer.inventory.Phrases;
 import io.gossamer.inventory.RiskKind;
 import io.gossamer.mirror.HostQuery;
 import io.gossamer.proto.HostRisksReply;
-import io.gossamer.proto.Job;
 import io.gossamer.proto.JobWatchGrpc;
 import io.gossamer.proto.JobsReply;
 import io.gossamer.proto.JobsRequest;
@@ -166,20 +165,11 @@ final class UpcomingService {
         return reply.getJobsList().stream()
                 .filter(job -> !job.getProblem().isEmpty())
                 .map(job -> RiskKind.JOB
-                        .of(job.getNode(), job.getName(), step(job))
+                        .of(job.getNode(), job.getName(), job.getStep())
                         .setSummary(job.getProblem())
                         .setPresent(true)
                         .build())
                 .toList();
-    }
-
-    private static String step(Job job) {
-        if (job.getState().matches("failed|unusual")) {
-            return "Read its output, and check its result.";
-        }
-        return job.getName().endsWith(".timer")
-                ? "See `systemctl status " + job.getName() + "`. Start the timer, or disable it."
-                : "Check its scheduler, or retire it with `gossamer jobs rm " + job.getName() + "`.";
     }
 
     private static List<Risk> ofServers(ServerCoverageReply reply) {

@@ -80,8 +80,12 @@ record JobDurations(double factor, long longerMillis, long shorterMillis, int ru
     }
 
     boolean isTooLong(long millis, List<Success> earlier) {
+        return earlier.size() >= runs && isFarLonger(millis, earlier);
+    }
+
+    private boolean isFarLonger(long millis, List<Success> earlier) {
         long longest = earlier.stream().mapToLong(Success::getMillis).max().orElse(0);
-        return earlier.size() >= runs && millis > factor * longest && millis - longest >= longerMillis;
+        return millis > factor * longest && millis - longest >= longerMillis;
     }
 
     boolean isTooShort(long millis, List<Success> earlier) {
@@ -89,9 +93,13 @@ record JobDurations(double factor, long longerMillis, long shorterMillis, int ru
         return earlier.size() >= runs && factor * millis < shortest && shortest - millis >= shorterMillis;
     }
 
-    /** Whether a run that has not ended after this time seems to hang. */
-    boolean hangs(long millis, List<Success> earlier) {
-        return isTooLong(millis, earlier)
+    /**
+     * Whether a run that has not ended after this time seems to hang.
+     *
+     * @param overruns whether it has made its timer miss a run, which makes up for too few earlier ones
+     */
+    boolean hangs(long millis, boolean overruns, List<Success> earlier) {
+        return ((overruns || earlier.size() >= runs) && isFarLonger(millis, earlier))
                 || (millis > FIRST_MILLIS_MAX && earlier.stream().allMatch(run -> millis > factor * run.getMillis()));
     }
 }

@@ -276,7 +276,9 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
         // A job that reports by itself may have been killed, which makes it missed.
         long runningMillis =
                 record.getTimer().getAtMillis() - record.getStarted().getAtMillis();
-        if (record.hasTimer() && isRunning(record) && limits.hangs(runningMillis, all)) {
+        boolean overruns = record.getTimer().hasOverrunMillis()
+                && record.getTimer().getAtMillis() > record.getTimer().getOverrunMillis();
+        if (record.hasTimer() && isRunning(record) && limits.hangs(runningMillis, overruns, all)) {
             return Optional.of(
                     job + " started " + Phrases.at(record.getStarted().getAtMillis(), nowMillis)
                             + " and is still running" + usually(all));
@@ -321,6 +323,38 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
         return schedule.getCron() + " " + schedule.getTimezone();
     }
 
+    /** Why its timer will start no run. Completes "The timer …". */
+    private Optional<String> timerFault() {
+        JobRecord.Timer timer = record.getTimer();
+        if (timer.getInvalid()) {
+            return Optional.of("cannot run, because it or its service is invalid or missing");
+        }
+        if (timer.getElapsed()) {
+            return Optional.of("is active, but has no next run (" + schedule() + ")");
+        }
+        return timer.getStopped() ? Optional.of("is enabled, but stopped") : Optional.empty();
+    }
+
+    private String schedulerStep() {
+        JobRecord.Timer timer = record.getTimer();
+        if (!record.hasTimer()) {
+            return "Check its scheduler, or retire it with `gossamer jobs rm " + name() + "`.";
+        }
+        if (timer.getInvalid()) {
+            return "Fix what `systemd-analyze verify " + name()
+                    + "` reports, run `systemctl daemon-reload`, and start the timer.";
+        }
+        if (timer.getElapsed()) {
+            return timer.getSchedule().contains("OnUnit")
+                    ? "Its interval counts from an earlier run. Add `OnActiveSec=` for the first one, run `systemctl daemon-reload`, and restart the timer."
+                    : "Correct its schedule, or disable and stop the timer.";
+        }
+        return "See `systemctl status " + name() + "`."
+                + (timer.getStopped()
+                        ? " Start the timer, or disable it."
+                        : " If the run is still needed, start its service.");
+    }
+
     Job toJob(JobDurations limits, long nowMillis) {
         Job.Builder job = Job.newBuilder()
                 .setName(name())
@@ -328,13 +362,18 @@ record JobState(JobRecord record, OptionalLong dueMillis, OptionalLong deadlineM
                 .setSchedule(schedule())
                 .setState(isRunning(record) ? "running" : record.hasFinished() ? "ok" : "waiting");
         // The worst comes last.
-        if (record.getTimer().getStopped()) {
-            job.setState("stopped")
-                    .setProblem("The timer of job " + name() + " on " + host() + " is enabled, but stopped");
-        }
+        timerFault()
+                .ifPresent(text -> job.setState("stopped")
+                        .setProblem("The timer of job " + name() + " on " + host() + " " + text));
         anomaly(limits, nowMillis).ifPresent(text -> job.setState("unusual").setProblem(text));
         anyFailure(nowMillis).ifPresent(text -> job.setState("failed").setProblem(text));
         miss(nowMillis).ifPresent(text -> job.setState("missed").setProblem(text));
+        if (!job.getProblem().isEmpty()) {
+            job.setStep(
+                    job.getState().matches("failed|unusual")
+                            ? "Read its output, and check its result."
+                            : schedulerStep());
+        }
         List<JobRecord.Success> successes = JobDurations.latest(record.getSuccessesList());
         for (JobRecord.Success run : successes) {
             job.addSuccessesBuilder()

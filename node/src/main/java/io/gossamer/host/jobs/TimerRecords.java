@@ -88,9 +88,12 @@ final class TimerRecords {
         }
         plan.setSchedule(schedule)
                 .setStopped(stopped)
+                .setInvalid(timer.fault() == TimerState.Fault.INVALID)
+                .setElapsed(timer.fault() == TimerState.Fault.ELAPSED)
                 .setGraceMillis(timer.slackMillis() + GRACE_MILLIS)
                 .setAttemptMillis(
                         Math.max(plan.getAttemptMillis(), timer.attemptMillis().orElse(0)));
+        timer.overrunMillis().ifPresentOrElse(plan::setOverrunMillis, plan::clearOverrunMillis);
         // A persistent timer catches up soon after it starts.
         long waitedMillis =
                 nowMillis - Math.max(plan.getDueMillis(), timer.activeMillis().orElse(0));

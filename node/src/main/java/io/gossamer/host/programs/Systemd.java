@@ -91,6 +91,24 @@ final class Systemd implements UnitTracker.Manager {
         }
     }
 
+    /** See {@link TimerState.Calendar}. Empty if systemd does not tell. */
+    static List<Long> twoTimesAfter(String calendar, long millis) {
+        ProcessBuilder command = new ProcessBuilder(
+                "systemd-analyze", "calendar", "--iterations=2", "--base-time=@" + millis / 1000, "--", calendar);
+        // Timers follow the host's zone. In any other than UTC, each time is printed in both.
+        command.environment().remove("TZ");
+        try {
+            return TimerState.times(output(command))
+                    .filter(time -> time > millis)
+                    .distinct()
+                    .boxed()
+                    .toList();
+        } catch (IOException e) {
+            LOG.debug("Failed to evaluate OnCalendar={}, so a hung run is noticed later", calendar, e);
+            return List.of();
+        }
+    }
+
     private static List<UnitState> run(Stream<String> arguments) throws IOException {
         return UnitState.parse(
                 systemctl(Stream.concat(Stream.of("show", "--property=" + UnitState.PROPERTIES), arguments)));
@@ -100,6 +118,10 @@ final class Systemd implements UnitTracker.Manager {
         ProcessBuilder command = new ProcessBuilder(
                 Stream.concat(Stream.of("systemctl"), arguments).toList());
         command.environment().put("TZ", "UTC");
+        return output(command);
+    }
+
+    private static String output(ProcessBuilder command) throws IOException {
         Process show = command.redirectErrorStream(true).start();
         CompletableFuture.delayedExecutor(TIMEOUT_SECONDS, TimeUnit.SECONDS, Runnable::run)
                 .execute(show::destroyForcibly);
@@ -109,7 +131,7 @@ final class Systemd implements UnitTracker.Manager {
                 throw new IOException(output.lines()
                         .filter(line -> line.contains(": "))
                         .findFirst()
-                        .orElse("systemctl did not answer"));
+                        .orElse(command.command().getFirst() + " did not answer"));
             }
             return output;
         } catch (InterruptedException stopping) {

@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * @param slackMillis how much later than planned systemd may start a run
  * @param triggerMillis when the timer last elapsed
  * @param attemptMillis when the service last started, or was skipped because of its conditions
+ * @param overrunMillis the second due time after the present run began; systemd makes up for only one
  */
 @NullMarked
 public record TimerState(
@@ -30,9 +33,11 @@ public record TimerState(
         OptionalLong triggerMillis,
         OptionalLong attemptMillis,
         boolean oneshot,
-        Optional<Run> run) {
+        Optional<Run> run,
+        OptionalLong overrunMillis,
+        Fault fault) {
     static final String PROPERTIES =
-            "Id,ActiveState,UnitFileState,Unit,TimersCalendar,TimersMonotonic,NextElapseUSecRealtime,"
+            "Id,LoadState,ActiveState,SubState,UnitFileState,Unit,TimersCalendar,TimersMonotonic,NextElapseUSecRealtime,"
                     + "NextElapseUSecMonotonic,LastTriggerUSec,AccuracyUSec,RandomizedDelayUSec,ActiveEnterTimestamp,Type,RemainAfterExit,"
                     + "ExecStart,ConditionTimestamp,InactiveExitTimestamp,InactiveExitTimestampMonotonic,InactiveEnterTimestampMonotonic,"
                     + "Result,ExecMainCode,ExecMainStatus";
@@ -71,19 +76,35 @@ public record TimerState(
     public record Run(
             long startedMillis, OptionalLong millis, String result, OptionalInt exitCode, List<String> errors) {}
 
+    /** Why a timer will not fire, apart from being stopped. */
+    public enum Fault {
+        NONE,
+        /** systemd cannot load it or its service. */
+        INVALID,
+        /** It has no next time, although it should repeat or has never fired. */
+        ELAPSED
+    }
+
+    /** Finds the first two times of a calendar expression after a time. */
+    interface Calendar {
+        List<Long> twoAfter(String expression, long millis);
+    }
+
     /** Finds what a service logged between two times. */
     interface Errors {
         List<String> of(String service, long fromMillis, long toMillis);
     }
 
     /** @param bootMillis the time at which the monotonic clock was zero */
-    static TimerState of(UnitState timer, UnitState service, long bootMillis, Errors errors) {
+    static TimerState of(UnitState timer, UnitState service, long bootMillis, Errors errors, Calendar calendar) {
         long monotonic = span(timer.get("NextElapseUSecMonotonic"));
         OptionalLong started = time(service.get("InactiveExitTimestamp"));
+        List<MatchResult> triggers = TRIGGER.matcher(timer.get("TimersCalendar") + timer.get("TimersMonotonic"))
+                .results()
+                .toList();
         return new TimerState(
                 timer.name(),
-                TRIGGER.matcher(timer.get("TimersCalendar") + timer.get("TimersMonotonic"))
-                        .results()
+                triggers.stream()
                         .map(each -> each.group(1) + (each.group(2) == null ? "=" : "Sec=") + each.group(3))
                         .collect(Collectors.joining(", ")),
                 timer.is("active") ? time(timer.get("ActiveEnterTimestamp")) : OptionalLong.empty(),
@@ -101,11 +122,47 @@ public record TimerState(
                 service.get("Type").equals("oneshot"),
                 started.stream()
                         .mapToObj(millis -> run(service, millis, errors))
-                        .findFirst());
+                        .findFirst(),
+                started.isPresent() && isRunning(service) && timer.is("active")
+                        ? overrun(triggers, started.getAsLong(), calendar)
+                        : OptionalLong.empty(),
+                fault(timer, service, triggers));
+    }
+
+    /** systemd names no next time while the service runs. */
+    private static OptionalLong overrun(List<MatchResult> triggers, long startedMillis, Calendar calendar) {
+        return triggers.stream()
+                .flatMap(trigger -> trigger.group(1).equals("OnCalendar")
+                        ? calendar.twoAfter(trigger.group(3), startedMillis).stream()
+                        : Stream.of(1, 2)
+                                .filter(_ -> isInterval(trigger))
+                                .map(times -> startedMillis + times * span(trigger.group(3))))
+                .mapToLong(Long::longValue)
+                .distinct()
+                .sorted()
+                .skip(1)
+                .findFirst();
+    }
+
+    private static Fault fault(UnitState timer, UnitState service, List<MatchResult> triggers) {
+        if (Stream.of(timer, service).anyMatch(unit -> unit.get("LoadState").matches("bad-setting|error|not-found"))) {
+            return Fault.INVALID;
+        }
+        boolean owesRun = triggers.stream().anyMatch(TimerState::isInterval)
+                || time(timer.get("LastTriggerUSec")).isEmpty();
+        return timer.get("SubState").equals("elapsed") && !isRunning(service) && owesRun ? Fault.ELAPSED : Fault.NONE;
+    }
+
+    private static boolean isInterval(MatchResult trigger) {
+        return trigger.group(1).startsWith("OnUnit");
+    }
+
+    private static boolean isRunning(UnitState service) {
+        return !service.is("inactive") && !service.is("failed");
     }
 
     private static Run run(UnitState service, long startedMillis, Errors errors) {
-        if (!service.is("inactive") && !service.is("failed")) {
+        if (isRunning(service)) {
             return new Run(startedMillis, OptionalLong.empty(), "", OptionalInt.empty(), List.of());
         }
         long millis = Math.max(
@@ -142,11 +199,15 @@ public record TimerState(
     }
 
     private static OptionalLong time(String text) {
+        return times(text).findFirst();
+    }
+
+    /** Those in UTC. */
+    static LongStream times(String text) {
         return TIME.matcher(text)
                 .results()
                 .mapToLong(found -> Instant.parse(found.group(1) + "T" + found.group(2) + "Z")
-                        .toEpochMilli())
-                .findFirst();
+                        .toEpochMilli());
     }
 
     /** Such as {@code 1h 30min 2.5s}. Zero for {@code infinity}. */

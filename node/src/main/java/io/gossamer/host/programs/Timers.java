@@ -32,7 +32,10 @@ final class Timers {
     /** The first reports its runs itself, and the others leave no time to see theirs. */
     private static final Pattern LEFT_OUT = Pattern.compile("\\bgossamer run |[/ ](reboot|poweroff|shutdown) ");
 
+    private record CalendarQuery(String expression, long afterMillis) {}
+
     private final UnitJournal journal;
+    private final Map<CalendarQuery, List<Long>> dueTimes = new HashMap<>();
     private Set<String> files = Set.of();
     private Set<String> services = Set.of();
     private long dueMillis;
@@ -111,8 +114,21 @@ final class Timers {
                 .flatMap(timer -> Stream.ofNullable(units.get(timer.get("Unit")))
                         .filter(service -> !service.get("RemainAfterExit").equals("yes")
                                 && !LEFT_OUT.matcher(service.get("ExecStart")).find())
-                        .map(service -> TimerState.of(timer, service, bootMillis, journal::errors)))
+                        .map(service ->
+                                TimerState.of(timer, service, bootMillis, journal::errors, this::twoTimesAfter)))
                 .toList();
+    }
+
+    /** Starts a process, so it asks once for each run, and not for a short one. */
+    private List<Long> twoTimesAfter(String expression, long millis) {
+        if (System.currentTimeMillis() - millis < PERIOD_MILLIS) {
+            return List.of();
+        }
+        if (dueTimes.size() > 4 * TIMERS_MAX) {
+            dueTimes.clear();
+        }
+        return dueTimes.computeIfAbsent(
+                new CalendarQuery(expression, millis), _ -> Systemd.twoTimesAfter(expression, millis));
     }
 
     private static void show(Collection<String> names, Map<String, UnitState> into) throws IOException {

@@ -26,12 +26,16 @@ class TimerRecordsTest {
     private OptionalLong active = OptionalLong.of(due - DAY);
     private OptionalLong attempt = OptionalLong.empty();
     private Optional<TimerState.Run> run = Optional.empty();
+    private OptionalLong overrun = OptionalLong.empty();
+    private TimerState.Fault fault = TimerState.Fault.NONE;
 
     private Job read(long now) {
-        OptionalLong next = active.isPresent() ? OptionalLong.of(due) : OptionalLong.empty();
+        OptionalLong next =
+                active.isPresent() && fault == TimerState.Fault.NONE ? OptionalLong.of(due) : OptionalLong.empty();
         record = TimerRecords.update(
                 record,
-                new TimerState("backup.timer", schedule, active, next, MINUTE, attempt, attempt, true, run),
+                new TimerState(
+                        "backup.timer", schedule, active, next, MINUTE, attempt, attempt, true, run, overrun, fault),
                 "db-1",
                 now);
         return JobState.of(record).toJob(LIMITS, now);
@@ -75,6 +79,53 @@ class TimerRecordsTest {
         assertThat(JobState.of(record).failure(due))
                 .as("a timer's unit alerts by itself")
                 .isEmpty();
+    }
+
+    private void startRun(long periodMillis) {
+        attempt = OptionalLong.of(due);
+        overrun = OptionalLong.of(due + 2 * periodMillis);
+        run = Optional.of(new TimerState.Run(due, OptionalLong.empty(), "", OptionalInt.empty(), List.of()));
+    }
+
+    @Test
+    void aYoungJobHangsOnceItsRunHasMadeTheTimerMissOne() {
+        night(5_000, "success");
+        startRun(MINUTE);
+        assertThat(read(due + 4 * MINUTE).getState()).isEqualTo("running");
+        assertThat(read(due + 6 * MINUTE).getProblem()).endsWith("and is still running; it usually takes 5 seconds");
+    }
+
+    @Test
+    void aFirstRunHasUntilTheSecondDueTime() {
+        startRun(60 * MINUTE);
+        assertThat(read(due + 110 * MINUTE).getState()).isEqualTo("running");
+        assertThat(read(due + 125 * MINUTE).getProblem()).endsWith("and is still running");
+    }
+
+    @Test
+    void aJobThatAlwaysOutlastsItsPeriodDoesNotHang() {
+        night(10 * MINUTE, "success");
+        startRun(MINUTE);
+        assertThat(read(due + 25 * MINUTE).getState()).isEqualTo("running");
+    }
+
+    @Test
+    void aTimerThatCannotFireHasItsOwnAdviceAndNoAlert() {
+        schedule = "OnUnitActiveSec=1min";
+        fault = TimerState.Fault.ELAPSED;
+        Job elapsed = read(due);
+        assertThat(elapsed.getProblem())
+                .isEqualTo(
+                        "The timer of job backup.timer on db-1 is active, but has no next run (OnUnitActiveSec=1min)");
+        assertThat(elapsed.getStep()).contains("Add `OnActiveSec=`");
+
+        active = OptionalLong.empty();
+        fault = TimerState.Fault.INVALID;
+        assertThat(read(due + DAY).getStep()).startsWith("Fix what `systemd-analyze verify backup.timer` reports");
+
+        fault = TimerState.Fault.NONE;
+        assertThat(read(due + 2 * DAY).getStep()).endsWith("Start the timer, or disable it.");
+        assertThat(JobState.of(record).miss(due + 2 * DAY)).isEmpty();
     }
 
     @Test
