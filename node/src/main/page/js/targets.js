@@ -130,7 +130,8 @@ function Expiry({ starts = "1970-01-01", ends }) {
   const left = (Date.parse(ends) - nowMillis()) / 1000;
   if (left < 0) return html`<span class="bad" title=${clock(ends)}>expired ${about(-left)} ago</span>`;
   const lifetime = (Date.parse(ends) - Date.parse(starts)) / 1000;
-  return html`<span class=${left < Math.min(EXPIRY_WARNING_DAYS * 86400, lifetime / 3) ? "warn" : ""} title=${clock(ends)}>expires in ${about(left)}</span>`;
+  const warning = Math.min(EXPIRY_WARNING_DAYS * 86400, lifetime > 30 * 86400 ? Infinity : lifetime / 3);
+  return html`<span class=${left < warning ? "warn" : ""} title=${clock(ends)}>expires in ${about(left)}</span>`;
 }
 
 /** @param {{target: Target} & Context} props */

@@ -162,7 +162,10 @@ class SystemdIT {
     private void checkWhatIsUpcoming() throws IOException {
         host.sh("""
                 cd /opt
-                openssl req -x509 -newkey rsa:2048 -nodes -days 20 -subj /CN=shop -keyout shop.key -out shop.crt 2>/dev/null
+                openssl req -newkey rsa:2048 -nodes -subj /CN=shop -keyout shop.key -out shop.csr 2>/dev/null
+                printf '[ca]\\ndefault_ca=own\\n[own]\\ndatabase=index\\nrand_serial=yes\\npolicy=names\\n[names]\\ncommonName=supplied\\n' >ca.conf
+                touch index
+                openssl ca -batch -config ca.conf -outdir . -md sha256 -selfsign -keyfile shop.key -in shop.csr -startdate 20200101000000Z -days 20 -out shop.crt 2>/dev/null
                 systemd-run -q openssl s_server -accept 127.0.0.1:8443 -key /opt/shop.key -cert /opt/shop.crt -www
                 gossamer targets add tls://127.0.0.1:8443 --name shop --every 1s --any-certificate
                 """);

@@ -3,6 +3,7 @@ package io.gossamer.daemon.status;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.LocalReads;
+import io.gossamer.detect.target.CertificateDetector;
 import io.gossamer.inventory.Phrases;
 import io.gossamer.inventory.RiskKind;
 import io.gossamer.mirror.HostQuery;
@@ -132,14 +133,21 @@ final class UpcomingService {
                 .build();
     }
 
+    private static boolean isDueForRenewal(TargetVantage vantage, long nowMillis) {
+        long endMillis = Timestamps.toMillis(vantage.getCertificateEnds());
+        return endMillis - nowMillis
+                <= CertificateDetector.warningMillis(
+                        CERTIFICATE_MILLIS, endMillis - Timestamps.toMillis(vantage.getCertificateStarts()));
+    }
+
     private static List<Risk> ofTargets(TargetsReply reply, long nowMillis) {
         List<Risk> risks = new ArrayList<>();
         for (TargetStatus target : reply.getTargetsList()) {
             target.getVantagesList().stream()
                     .filter(TargetVantage::hasCertificateEnds)
+                    .filter(vantage -> isDueForRenewal(vantage, nowMillis))
                     .map(TargetVantage::getCertificateEnds)
                     .min(Timestamps.comparator())
-                    .filter(end -> Timestamps.toMillis(end) - nowMillis <= CERTIFICATE_MILLIS)
                     .ifPresent(end -> {
                         boolean over = Timestamps.toMillis(end) <= nowMillis;
                         risks.add(RiskKind.CERTIFICATE

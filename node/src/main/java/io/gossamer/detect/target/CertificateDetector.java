@@ -34,7 +34,11 @@ public final class CertificateDetector implements Detector {
         List<Detection> found = new ArrayList<>();
         for (TargetRecord target : picture.control().targets().values()) {
             shown(picture, target)
-                    .filter(first -> leftMillis(picture, first) < warningMillis(first.summary()))
+                    .filter(first -> leftMillis(picture, first)
+                            < warningMillis(
+                                    soonMillis,
+                                    first.summary().getCertificateEndsUnixMillis()
+                                            - first.summary().getCertificateStartsUnixMillis()))
                     .ifPresent(first -> found.add(new Detection(finding(picture, target, first), true)));
         }
         return found;
@@ -58,10 +62,11 @@ public final class CertificateDetector implements Detector {
         return Optional.ofNullable(first);
     }
 
-    /** A short-lived certificate is not due for renewal before the last third of its lifetime. An unknown start counts as 1970. */
-    private long warningMillis(TargetSummaryRecord summary) {
-        return Math.min(
-                soonMillis, (summary.getCertificateEndsUnixMillis() - summary.getCertificateStartsUnixMillis()) / 3);
+    /** A certificate for up to 30 days is not due for renewal before the last third of its lifetime. An unknown start counts as 1970. */
+    public static long warningMillis(long usualMillis, long lifetimeMillis) {
+        return lifetimeMillis > Duration.ofDays(30).toMillis()
+                ? usualMillis
+                : Math.min(usualMillis, lifetimeMillis / 3);
     }
 
     private static long leftMillis(MeshPicture picture, TargetEvidence evidence) {

@@ -271,10 +271,12 @@ class TargetAlertTest {
         "24, 9, ''",
         "24, 7, expires in about 7 hours",
         "2160, 24, expires in about 24 hours",
+        "720, 300, ''",
+        "744, 300, expires in about 13 days",
         "2160, 119, expires in about 5 days",
         "24, -1, expired about 60 minutes ago"
     })
-    void aCertificateIsFoundOnlyInTheLastThirdOfItsLifetime(int lifetimeHours, int leftHours, String words) {
+    void aShortLivedCertificateIsFoundOnlyInTheLastThirdOfItsLifetime(int lifetimeHours, int leftHours, String words) {
         long ends = mesh.wallMillis + leftHours * 3_600_000L;
         reports.accept(
                 mesh.id("n1"),
