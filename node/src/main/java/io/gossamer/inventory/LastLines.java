@@ -29,6 +29,9 @@ public final class LastLines {
                     // A place in a file of settings
                     + "|\\bline \\d+ of /|^\\S*/\\S+:\\d+: ");
 
+    /** A heading between rows of signs only announces the lines that give the reason. */
+    private static final Pattern BANNER = Pattern.compile("([*=#-]{3}) .* \\1+\\s*$");
+
     /** A line that is an exception, as the last one of Python's tracebacks is. */
     private static final Pattern EXCEPTION = Pattern.compile("[\\w.:$]{1,120}(?:Error|Exception)(?::|$)");
 
@@ -167,6 +170,7 @@ public final class LastLines {
         String last = lines.isEmpty() ? "" : quote(lines.get(lines.size() - 1));
         return lines.stream()
                 .filter(line -> FAILURE.matcher(VisitorText.removeFrom(line)).find())
+                .filter(line -> !BANNER.matcher(line).find())
                 .findFirst()
                 .map(LastLines::quote)
                 .filter(error -> !error.equals(last)

@@ -31,6 +31,14 @@ class LastLinesTest {
     }
 
     @Test
+    void aBannerSaysLessThanTheLinesBelowIt() {
+        log(100, "*** FATAL CONFIG FILE ERROR (Redis 7.0.15) ***");
+        log(100, "Reading the configuration file, at line 2277");
+        assertThat(log(100, "Bad directive or wrong number of arguments"))
+                .isEqualTo("; last line: \"Bad directive or wrong number of arguments\"");
+    }
+
+    @Test
     void anErrorOfAnEarlierOutageIsNotTheReasonForAnEnd() {
         log(100, "cannot connect to Redis");
         assertThat(log(105, "giving up")).isEqualTo("; before its last line: \"cannot connect to Redis\"");

@@ -202,11 +202,15 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
     protected void page(DiagnoseReply reply, Page page) {
         printCauses(reply, page);
         BriefingReply briefing = reply.getBriefing();
-        if (briefing.hasUsualEnd() || briefing.getLinesCount() > 0) {
+        if (hasBriefing(reply)) {
             BriefingPrinter.print(briefing, page.blank());
         } else if (!briefing.hasEnd()) {
             briefing.getUnseenList().forEach(why -> page.line("There is no briefing: " + why));
         }
+    }
+
+    private static boolean hasBriefing(DiagnoseReply reply) {
+        return reply.getBriefing().hasUsualEnd() || reply.getBriefing().getLinesCount() > 0;
     }
 
     private void printCauses(DiagnoseReply reply, Page page) {
@@ -228,7 +232,7 @@ public final class DiagnoseCommand extends ReadVerb<DiagnoseReply> {
         reply.getAlertsList().forEach(alert -> page.line(Style.Tone.WARN, "Alert " + alert));
         if (reply.getSeries() == 0) {
             page.line(
-                    node.isEmpty()
+                    causes.getTraces() + causes.getSuspectsCount() > 0 || hasBriefing(reply)
                             ? "There are no probe measurements for that time."
                             : "No measurements for that time and selection.");
         } else if (reply.getCausesCount() == 0) {

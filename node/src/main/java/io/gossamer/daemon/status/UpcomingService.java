@@ -3,10 +3,10 @@ package io.gossamer.daemon.status;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.core.rpc.LocalReads;
-import io.gossamer.detect.target.CertificateDetector;
 import io.gossamer.inventory.Phrases;
 import io.gossamer.inventory.RiskKind;
 import io.gossamer.mirror.HostQuery;
+import io.gossamer.model.Renewal;
 import io.gossamer.proto.HostRisksReply;
 import io.gossamer.proto.JobWatchGrpc;
 import io.gossamer.proto.JobsReply;
@@ -136,8 +136,8 @@ final class UpcomingService {
     private static boolean isDueForRenewal(TargetVantage vantage, long nowMillis) {
         long endMillis = Timestamps.toMillis(vantage.getCertificateEnds());
         return endMillis - nowMillis
-                <= CertificateDetector.warningMillis(
-                        CERTIFICATE_MILLIS, endMillis - Timestamps.toMillis(vantage.getCertificateStarts()));
+                <= Renewal.leadMillis(
+                        CERTIFICATE_MILLIS, Timestamps.toMillis(vantage.getCertificateStarts()), endMillis);
     }
 
     private static List<Risk> ofTargets(TargetsReply reply, long nowMillis) {

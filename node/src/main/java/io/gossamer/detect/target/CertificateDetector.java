@@ -7,6 +7,7 @@ import io.gossamer.detect.Detector;
 import io.gossamer.detect.Rules;
 import io.gossamer.detect.Verdict;
 import io.gossamer.model.Finding;
+import io.gossamer.model.Renewal;
 import io.gossamer.proto.TargetRecord;
 import io.gossamer.proto.TargetSummaryRecord;
 import io.gossamer.text.Durations;
@@ -35,10 +36,10 @@ public final class CertificateDetector implements Detector {
         for (TargetRecord target : picture.control().targets().values()) {
             shown(picture, target)
                     .filter(first -> leftMillis(picture, first)
-                            < warningMillis(
+                            < Renewal.leadMillis(
                                     soonMillis,
-                                    first.summary().getCertificateEndsUnixMillis()
-                                            - first.summary().getCertificateStartsUnixMillis()))
+                                    first.summary().getCertificateStartsUnixMillis(),
+                                    first.summary().getCertificateEndsUnixMillis()))
                     .ifPresent(first -> found.add(new Detection(finding(picture, target, first), true)));
         }
         return found;
@@ -60,13 +61,6 @@ public final class CertificateDetector implements Detector {
             }
         }
         return Optional.ofNullable(first);
-    }
-
-    /** A certificate for up to 30 days is not due for renewal before the last third of its lifetime. An unknown start counts as 1970. */
-    public static long warningMillis(long usualMillis, long lifetimeMillis) {
-        return lifetimeMillis > Duration.ofDays(30).toMillis()
-                ? usualMillis
-                : Math.min(usualMillis, lifetimeMillis / 3);
     }
 
     private static long leftMillis(MeshPicture picture, TargetEvidence evidence) {
