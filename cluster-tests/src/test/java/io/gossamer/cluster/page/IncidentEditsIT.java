@@ -183,10 +183,12 @@ class IncidentEditsIT extends TwoBrowsers {
         ann.screenshot(Path.of("target/page/silenced-incident.png"));
         ann.click("#silences button");
         submit(ann);
-        Await.until(
+        Await.untilEmpty(
                 "the page",
                 120,
-                () -> sink.alerts("/pager", "firing").toString().contains(id));
+                () -> sink.alerts("/pager", "firing").toString().contains(id)
+                        ? List.of()
+                        : List.of(firing("ReturningEffect") + ", " + get("silences")));
     }
 
     @Test
