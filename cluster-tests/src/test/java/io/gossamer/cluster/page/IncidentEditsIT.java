@@ -180,6 +180,8 @@ class IncidentEditsIT extends TwoBrowsers {
         assertThat(sink.alerts("/pager", "firing").toString()).doesNotContain(id);
 
         ann.awaitText("#silences", "by Bob");
+        // The new silence is added before the old one ends, so she may have read both.
+        Await.until("only Bob's silence", 60, () -> !ann.text("#silences").contains("by Ann"));
         ann.screenshot(Path.of("target/page/silenced-incident.png"));
         ann.click("#silences button");
         submit(ann);
