@@ -82,7 +82,7 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
     /** The addresses of the targets' host names, and the names of outside addresses, as they were looked up in {@link #namesMinute}. */
     private final Map<String, CompletableFuture<List<String>>> names = new HashMap<>();
 
-    /** By the host name of a target, the node to which it was last resolved. */
+    /** By the host name of a target, the node to which it was last resolved. For recordings. */
     private final Map<String, String> targetHosts = new ConcurrentHashMap<>();
 
     private long namesMinute;
@@ -171,17 +171,15 @@ public final class TopologyModule implements NodeModule, Neighbourhood {
         return platform.nodeAt(address).or(() -> traces.nodeAt(address)).or(() -> nodeOfTarget(address));
     }
 
-    /** A name that does not resolve now keeps its node, so a slow name server does not separate a target from its site. */
     private Optional<String> nodeOfTarget(String name) {
-        targetHosts.keySet().removeIf(known -> !isOfTarget(known));
-        List<String> addresses = lookUp(name);
-        if (!addresses.isEmpty()) {
-            addresses.stream()
-                    .flatMap(each -> traces.nodeAt(each).stream())
-                    .findFirst()
-                    .ifPresentOrElse(node -> targetHosts.put(name, node), () -> targetHosts.remove(name));
-        }
-        return Optional.ofNullable(targetHosts.get(name));
+        Optional<String> node = lookUp(name).stream()
+                .flatMap(each -> traces.nodeAt(each).stream())
+                .findFirst();
+        node.ifPresent(found -> {
+            targetHosts.keySet().removeIf(known -> !isOfTarget(known));
+            targetHosts.put(name, found);
+        });
+        return node;
     }
 
     Map<String, String> targetHosts() {

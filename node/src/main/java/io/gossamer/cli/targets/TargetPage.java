@@ -6,6 +6,7 @@ import io.gossamer.cli.output.Style.Tone;
 import io.gossamer.cli.output.Table;
 import io.gossamer.cli.output.Units;
 import io.gossamer.cli.output.Words;
+import io.gossamer.model.Renewal;
 import io.gossamer.proto.TargetStatus;
 import io.gossamer.proto.TargetVantage;
 import io.gossamer.proto.TargetVerdict;
@@ -163,8 +164,9 @@ final class TargetPage {
         }
         Instant ends = Units.instant(first.get().getCertificateEnds());
         Duration left = Duration.between(now, ends);
-        Duration lifetime = Duration.between(Units.instant(first.get().getCertificateStarts()), ends);
-        boolean soon = left.toDays() < 14 && left.compareTo(lifetime.dividedBy(3)) < 0;
+        long startMillis = Units.instant(first.get().getCertificateStarts()).toEpochMilli();
+        boolean soon =
+                left.toMillis() < Renewal.leadMillis(Duration.ofDays(14).toMillis(), startMillis, ends.toEpochMilli());
         return left.isNegative()
                 ? Cell.of("expired", Tone.BAD)
                 : Cell.of("expires in " + Durations.about(left), soon ? Tone.WARN : Tone.GOOD);

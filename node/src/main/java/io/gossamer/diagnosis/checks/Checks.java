@@ -35,11 +35,10 @@ public record Checks(List<Finding> findings, List<Call> healthy) {
         boolean knowsRates =
                 snapshot.getUsualEndMillis() - snapshot.getUsualStartMillis() >= CheckLimits.USUAL_RATE_MILLIS_MIN;
         for (Call call : snapshot.getCallsList()) {
-            List<Finding> own =
-                    CallChecks.of(call, (snapshot.getEndMillis() - snapshot.getStartMillis()) / 1e3).stream()
-                            .filter(finding -> knowsRates || !(finding instanceof Finding.Busier))
-                            .toList();
-            findings.addAll(own);
+            List<Finding> own = CallChecks.of(call, (snapshot.getEndMillis() - snapshot.getStartMillis()) / 1e3);
+            own.stream()
+                    .filter(finding -> knowsRates || !(finding instanceof Finding.Busier))
+                    .forEach(findings::add);
             if (own.isEmpty() && CallChecks.isAsUsual(call)) {
                 healthy.add(call);
             }

@@ -124,9 +124,6 @@ final class IncidentPlan {
                         && !(alert.hasClearSince()
                                 && (alert.getEpisode().hasIncident() || !SymptomAlerts.isSymptom(alert))))
                 .filter(alert -> !SymptomAlerts.isFlood(alert) || !isEcho(alert))
-                // A passing delay of some probes must not become what a page says that users lose.
-                .filter(alert ->
-                        SymptomAlerts.isFiring(alert) || !alert.getRule().equals(Rules.TARGET_LATENCY))
                 .map(alert -> SymptomAlerts.sinceItsEpisode(alert, mesh::stateNanosOf))
                 .toList();
         List<AlertRecord> watched = current.stream()

@@ -264,18 +264,6 @@ class IncidentPlanTest {
     }
 
     @Test
-    void aSlowTargetIsAnalysedOnlyOnceItsAlertFires() throws Exception {
-        AlertRecord.Builder slow = alert("blog", "target_latency").putLabels("target", "blog");
-        slow.setPhase(AlertPhase.PHASE_PENDING);
-        evaluate(10, Findings.NONE);
-        assertThat(plan.request().symptoms()).isEmpty();
-
-        slow.setPhase(AlertPhase.PHASE_FIRING);
-        evaluate(11, Findings.NONE);
-        assertThat(plan.request().symptoms()).hasSize(1);
-    }
-
-    @Test
     void aQueryAnalysesAnAlertOnlyFromItsLatestEpisode() {
         AlertRecord.Builder again = slow("shop");
         again.getPendingAtBuilder().setWallUnixMillis(5_000).setStateNanos(SECOND);

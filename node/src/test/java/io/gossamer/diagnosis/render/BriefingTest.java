@@ -111,9 +111,11 @@ class BriefingTest {
 
     @Test
     void theFirstMinuteOfADaemonGivesNoUsualRate() throws Exception {
-        assertThat(lines(brief("usual_start_millis: 3480000 usual_end_millis: 3540000 "
-                        + call("shop", steady("calls: 6000 per_second: 100")))))
-                .isEmpty();
+        BriefingReply briefing = brief("usual_start_millis: 3480000 usual_end_millis: 3540000 "
+                + call("shop", steady("calls: 6000 per_second: 100")));
+
+        assertThat(lines(briefing)).isEmpty();
+        assertThat(briefing.getAsUsual()).isEmpty();
     }
 
     @Test
