@@ -39,6 +39,21 @@ class ReferencePagesTest {
     /** An option that so many commands describe alike is listed once. */
     private static final int SHARED_FROM = 6;
 
+    /** The usage line of a command's help, with the lines that continue it. */
+    private static final Pattern USAGE = Pattern.compile("Usage: .*\\n(?: {7}.*\\n)*");
+
+    /** An option in brackets, which nest up to three deep. */
+    private static final Pattern OPTIONAL =
+            Pattern.compile("\\s+\\[(?:-|OPTIONS)(?:[^\\[\\]]|\\[(?:[^\\[\\]]|\\[[^\\[\\]]*])*])*](?:\\.{3})?");
+
+    /** A shared option, and what stands for its group in a usage line. */
+    private static final List<Map.Entry<String, String>> GROUPS = List.of(
+            Map.entry("--port-base=PORT", " [SETTINGS]"),
+            Map.entry("--token-file=FILE", " [CONNECTION]"),
+            Map.entry("--since=TIME", " [RANGE]"),
+            Map.entry("--output=FORMAT", " [-o=FORMAT]"),
+            Map.entry("--watch[=TIME]", " [--watch]"));
+
     @TempDir
     static Path directory;
 
@@ -63,7 +78,7 @@ class ReferencePagesTest {
                 .filter(command -> !nouns.contains(command.getCommandName()))
                 .sorted(Comparator.comparing(CommandLine::getCommandName))
                 .flatMap(ReferencePagesTest::withSubcommands)
-                .map(command -> "\n## " + command.getCommandSpec().qualifiedName() + "\n\n" + help(command))
+                .map(ReferencePagesTest::section)
                 .collect(Collectors.joining());
         Map<String, List<String>> shared = OPTION.matcher(sections)
                 .results()
@@ -74,14 +89,18 @@ class ReferencePagesTest {
         String own = OPTION.matcher(sections).replaceAll(hit -> shared.containsKey(words(hit.group())) ? "" : "$0");
         // Subcommands have sections of their own.
         own = own.replaceAll("(?m)^Commands:\\n(?: .*\\n)+", "");
+        own = own.replaceFirst(
+                "(?s)(## gossamer target test\\n.*?) {6}--wait=.*?```",
+                "$1It also takes the options of `gossamer target add` from --wait on.\n```");
         check("commands", "Commands", """
                 A command that is listed under a group can also be run without it.
 
                 %s
                 ## Shared options
 
-                A command takes those that its usage line names, and `[OPTIONS]` includes those for the connection and the output.
-                If a command describes an option of the same name, that description applies.
+                A usage line names the shared options that a command takes, and its own options follow it. If it describes one of the same name, that description applies.
+                `[SETTINGS]` stands for those from `--advertise` to `--zone`, `[CONNECTION]` for `--api-ca`, `--at`, `--timeout` and `--token-file`,
+                and `[RANGE]` for `--since` and `--until`. Every command takes `--help`, and those that print tables take `--no-color`.
 
                 %s%s""".formatted(help(root), code(once), own));
     }
@@ -175,6 +194,18 @@ class ReferencePagesTest {
                         command.getSubcommands().values().stream()
                                 .distinct()
                                 .flatMap(ReferencePagesTest::withSubcommands));
+    }
+
+    private static String section(CommandLine command) {
+        String name = command.getCommandSpec().qualifiedName();
+        String help = help(command);
+        String groups = GROUPS.stream()
+                .filter(group -> help.contains(group.getKey()))
+                .map(Map.Entry::getValue)
+                .collect(Collectors.joining());
+        String usage = USAGE.matcher(help).results().findFirst().orElseThrow().group();
+        String brief = words(OPTIONAL.matcher(usage).replaceAll("")).strip();
+        return "\n## " + name + "\n\n" + help.replace(usage, brief.replace(name, name + groups) + "\n");
     }
 
     private static String help(CommandLine command) {
