@@ -8,24 +8,23 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.DoublePredicate;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * One row of the figures page: how to read a value from a benchmark's JSON result, and the target for it. A key may lead into nested
- * objects with dots. A value that the benchmark did not report misses its target.
+ * One row of the figures page: how to read a value from a benchmark's JSON results, and its target if it has one. There is one result for
+ * each piece of a {@link Part}, and their numbers are added unless a factory says otherwise. A key may lead into nested objects with dots.
+ * A value that the benchmark did not report misses its target.
  *
  * @param unit follows the number in the result and in the target, with its leading space if it needs one
- * @param headline its sentence in the README, with {@link Headlines#VALUE} for the value, if it is shown there
  */
 record Figure(
-        String label,
-        String unit,
-        Function<JsonObject, Optional<Reading>> reader,
-        Optional<Target> target,
-        Optional<String> headline) {
+        String label, String unit, Function<List<JsonObject>, Optional<Reading>> reader, Optional<Target> target) {
     private static final int SIGNIFICANT_DIGITS = 3;
 
     /** {@code value} is unrounded, and is what the target judges. */
@@ -33,8 +32,8 @@ record Figure(
 
     record Target(String text, DoublePredicate isMetBy) {}
 
-    private Figure(String label, String unit, Function<JsonObject, Optional<Reading>> reader) {
-        this(label, unit, reader, Optional.empty(), Optional.empty());
+    private Figure(String label, String unit, Function<List<JsonObject>, Optional<Reading>> reader) {
+        this(label, unit, reader, Optional.empty());
     }
 
     static Figure of(String label, String key, String unit) {
@@ -43,11 +42,24 @@ record Figure(
 
     /** The reported value is multiplied by {@code factor} to give it in {@code unit}. */
     static Figure scaled(String label, String key, double factor, String unit) {
-        return new Figure(label, unit, json -> number(json, key).map(value -> reading(value * factor, unit)));
+        return new Figure(label, unit, results -> sum(results, key).map(value -> reading(value * factor, unit)));
+    }
+
+    /** The largest value of the pieces that report one. */
+    static Figure largest(String label, String key, String unit) {
+        return new Figure(
+                label,
+                unit,
+                results -> numbers(results, key).stream().max(Double::compare).map(value -> reading(value, unit)));
+    }
+
+    /** Reads as "19 to 22 s" if the pieces differ. It is for medians, which cannot be combined. */
+    static Figure range(String label, String key, String unit) {
+        return new Figure(label, unit, results -> rangeOf(numbers(results, key), unit));
     }
 
     static Figure ratio(String label, String key, String divisorKey) {
-        return new Figure(label, "×", json -> divide(json, key, divisorKey).map(value -> reading(value, "×")));
+        return new Figure(label, "×", results -> divide(results, key, divisorKey).map(value -> reading(value, "×")));
     }
 
     /** Reads as "22 of 27". Its value is the quotient. */
@@ -55,22 +67,23 @@ record Figure(
         return new Figure(
                 label,
                 "",
-                json -> divide(json, key, totalKey)
+                results -> divide(results, key, totalKey)
                         .map(share -> new Reading(
                                 share,
-                                format(number(json, key).orElseThrow()) + " of "
-                                        + format(number(json, totalKey).orElseThrow()))));
+                                format(sum(results, key).orElseThrow()) + " of "
+                                        + format(sum(results, totalKey).orElseThrow()))));
     }
 
-    /** A boolean that should be true. */
+    /** A boolean, which reads as "yes" if it is true in every piece. */
     static Figure check(String label, String key) {
         return new Figure(
-                        label,
-                        "",
-                        json -> primitive(json, key)
-                                .filter(JsonPrimitive::isBoolean)
-                                .map(value -> value.getAsBoolean() ? new Reading(1, "yes") : new Reading(0, "no")))
-                .with("yes", value -> value == 1);
+                label,
+                "",
+                results -> primitives(results, key)
+                        .filter(JsonPrimitive::isBoolean)
+                        .map(JsonPrimitive::getAsBoolean)
+                        .reduce(Boolean::logicalAnd)
+                        .map(holds -> holds ? new Reading(1, "yes") : new Reading(0, "no")));
     }
 
     /** A text that lists names, and is empty if there are none. It has no target. */
@@ -78,26 +91,13 @@ record Figure(
         return new Figure(
                 label,
                 "",
-                json -> primitive(json, key)
+                results -> joined(primitives(results, key)
                         .map(JsonPrimitive::getAsString)
-                        .map(names -> new Reading(0, names.isEmpty() ? "none" : names)));
-    }
-
-    Figure inReadme(String sentence) {
-        return new Figure(label, unit, reader, target, Optional.of(sentence));
+                        .toList()));
     }
 
     Figure atMost(double limit) {
         return with("at most " + exact(limit) + unit, value -> value <= limit);
-    }
-
-    Figure atLeast(double limit) {
-        return with("at least " + exact(limit) + unit, value -> value >= limit);
-    }
-
-    /** For an error, which may have either sign. */
-    Figure within(double limit) {
-        return with("within " + exact(limit) + unit, value -> Math.abs(value) <= limit);
     }
 
     Figure none() {
@@ -114,28 +114,40 @@ record Figure(
         return with("at least " + count + " in " + total, share -> share >= (double) count / total);
     }
 
-    /** For a {@link #share}. */
-    Figure atMostShare(int count, int total) {
-        return with("at most " + count + " in " + total, share -> share <= (double) count / total);
+    Figure withoutTarget() {
+        return new Figure(label, unit, reader);
     }
 
-    Optional<Reading> read(JsonObject result) {
-        return reader.apply(result);
+    String text(List<JsonObject> results) {
+        return reader.apply(results).map(Reading::text).orElse("not reported");
     }
 
-    String text(JsonObject result) {
-        return read(result).map(Reading::text).orElse("not reported");
-    }
-
-    boolean isMissed(JsonObject result) {
+    boolean isMissed(List<JsonObject> results) {
         return target.isPresent()
-                && read(result)
+                && reader.apply(results)
                         .filter(reading -> target.get().isMetBy().test(reading.value()))
                         .isEmpty();
     }
 
     private Figure with(String text, DoublePredicate isMetBy) {
-        return new Figure(label, unit, reader, Optional.of(new Target(text, isMetBy)), headline);
+        return new Figure(label, unit, reader, Optional.of(new Target(text, isMetBy)));
+    }
+
+    private static Optional<Reading> rangeOf(List<Double> ascending, String unit) {
+        if (ascending.isEmpty()) {
+            return Optional.empty();
+        }
+        String low = format(ascending.getFirst());
+        String high = format(ascending.getLast());
+        return Optional.of(new Reading(ascending.getLast(), (low.equals(high) ? high : low + " to " + high) + unit));
+    }
+
+    private static Optional<Reading> joined(List<String> lists) {
+        if (lists.isEmpty()) {
+            return Optional.empty();
+        }
+        String names = lists.stream().filter(list -> !list.isEmpty()).collect(Collectors.joining(", "));
+        return Optional.of(new Reading(0, names.isEmpty() ? "none" : names));
     }
 
     private static Reading reading(double value, String unit) {
@@ -155,17 +167,30 @@ record Figure(
         return new DecimalFormat("#,##0.#########", DecimalFormatSymbols.getInstance(Locale.ROOT)).format(value);
     }
 
-    private static Optional<Double> divide(JsonObject json, String key, String divisorKey) {
-        return number(json, key)
-                .flatMap(value -> number(json, divisorKey).map(divisor -> value / divisor))
+    private static Optional<Double> divide(List<JsonObject> results, String key, String divisorKey) {
+        return sum(results, key)
+                .flatMap(value -> sum(results, divisorKey).map(divisor -> value / divisor))
                 .filter(Double::isFinite);
     }
 
-    private static Optional<Double> number(JsonObject json, String key) {
-        return primitive(json, key)
+    /** Empty unless every piece reports the number. */
+    private static Optional<Double> sum(List<JsonObject> results, String key) {
+        List<Double> values = numbers(results, key);
+        return values.size() == results.size() ? values.stream().reduce(Double::sum) : Optional.empty();
+    }
+
+    /** In ascending order. */
+    private static List<Double> numbers(List<JsonObject> results, String key) {
+        return primitives(results, key)
                 .filter(JsonPrimitive::isNumber)
                 .map(JsonPrimitive::getAsDouble)
-                .filter(Double::isFinite);
+                .filter(Double::isFinite)
+                .sorted()
+                .toList();
+    }
+
+    private static Stream<JsonPrimitive> primitives(List<JsonObject> results, String key) {
+        return results.stream().flatMap(json -> primitive(json, key).stream());
     }
 
     private static Optional<JsonPrimitive> primitive(JsonObject json, String key) {

@@ -2,9 +2,8 @@ package io.gossamer.bench.release;
 
 import io.gossamer.bench.release.ResultStore.Stored;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * The README's list of results, which stands between two comments and names no targets. A first try cannot be repeated, so its result
@@ -14,9 +13,6 @@ final class Headlines {
     static final String FILE = "README.md";
     static final String BEGIN = "<!-- cluster-tests/bench release writes these figures. -->\n";
     static final String END = "<!-- End of the figures. -->\n";
-
-    /** Stands for the value in a figure's sentence. */
-    static final String VALUE = "{}";
 
     private Headlines() {}
 
@@ -29,23 +25,21 @@ final class Headlines {
                     + BEGIN + END);
         }
         StringBuilder items = new StringBuilder();
-        List<Stored> shown = new ArrayList<>();
         for (Part part : parts) {
-            Optional<Stored> stored = store.latestOrKept(part);
-            for (Figure figure : part.figures()) {
-                if (stored.isPresent() && figure.headline().isPresent()) {
-                    shown.add(stored.get());
-                    items.append(item(part, figure, stored.get().result()));
-                }
+            List<Stored> results = store.published(part);
+            if (!results.isEmpty()) {
+                part.headline().ifPresent(headline -> items.append(item(part, headline, results)));
             }
         }
-        String origin = shown.isEmpty() ? "" : "\nThese were measured on " + FiguresPage.commits(shown) + ".\n";
-        return readme.substring(0, begin) + BEGIN + "\n" + items + origin + "\n" + readme.substring(end);
+        return readme.substring(0, begin) + BEGIN + "\n" + items + "\n" + readme.substring(end);
     }
 
-    private static String item(Part part, Figure figure, PartResult result) {
-        String link = "[" + figure.text(result.figures()) + "](" + WorkTree.PAGES + FiguresPage.FILE + "#"
-                + FiguresPage.anchor(part) + ")";
-        return "- " + figure.headline().orElseThrow().replace(VALUE, link) + "\n";
+    private static String item(Part part, Part.Headline headline, List<Stored> results) {
+        String versions = results.stream()
+                .map(stored -> stored.result().version())
+                .distinct()
+                .collect(Collectors.joining(" and "));
+        return "- " + headline.text(Stored.figuresOf(results)) + " ([measured with " + versions + "](" + WorkTree.PAGES
+                + FiguresPage.FILE + "#" + FiguresPage.anchor(part) + ")).\n";
     }
 }

@@ -1,19 +1,20 @@
 package io.gossamer.bench.release;
 
 import com.google.gson.JsonObject;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
  * A run of a part that produced its figures. It is stored as {@code result.json}.
  *
+ * @param version the version of Gossamer at that commit
  * @param startedAt an ISO 8601 instant
  * @param exitCode 1 if the benchmark itself found a miss
  * @param figures the benchmark's last line
  */
 record PartResult(
         String commit,
+        String version,
         String command,
         String startedAt,
         long seconds,
@@ -29,12 +30,6 @@ record PartResult(
 
     String date() {
         return startedAt.substring(0, startedAt.indexOf('T'));
-    }
-
-    List<Figure> misses(Part part) {
-        return part.figures().stream()
-                .filter(figure -> figure.isMissed(figures))
-                .toList();
     }
 
     /** Why its timings are doubtful, as a clause; empty if nothing disturbed it. */

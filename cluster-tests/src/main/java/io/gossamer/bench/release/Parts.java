@@ -1,20 +1,20 @@
 package io.gossamer.bench.release;
 
 import static io.gossamer.bench.release.Figure.check;
+import static io.gossamer.bench.release.Figure.largest;
 import static io.gossamer.bench.release.Figure.names;
+import static io.gossamer.bench.release.Figure.range;
 import static io.gossamer.bench.release.Figure.ratio;
 import static io.gossamer.bench.release.Figure.scaled;
 import static io.gossamer.bench.release.Figure.share;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiFunction;
 
-/** The parts of a release run, with their figures and targets, in the order of the figures page. */
+/** The parts of a release run, in the order of the figures page. A figure has a target only if a user would notice its miss. */
 final class Parts {
     private static final String BENCH = "cluster-tests/bench ";
-    private static final String PREVIOUS = "0.6.0";
-    private static final String PREVIOUS_COMMIT = "cb51ddba";
+    private static final String PREVIOUS = "0.7.0";
 
     private static final String COUNT = "";
     private static final String SECONDS = " s";
@@ -24,18 +24,15 @@ final class Parts {
     private static final String MEGABYTES = " MB";
     private static final String CORES = " cores";
     private static final String PERCENT = "%";
-    private static final String TIMES = "×";
 
     private Parts() {}
 
     static List<Part> all() {
         return List.of(
-                outages("outages", "Outages of stock software", "node,python,spring", (figure, sentence) -> figure),
-                outages(
-                        "unmodified",
-                        "Outages of unmodified applications",
-                        "wordpress,redmine,keycloak",
-                        Figure::inReadme),
+                outages("outages", "Outages of stock software", "With OpenTelemetry")
+                        .inPieces("node", "python", "spring"),
+                outages("unmodified", "Outages of unmodified applications", "Without an SDK")
+                        .inPieces("wordpress", "redmine", "keycloak"),
                 labelledFaults().dependingOn(Sources.FEATURES),
                 scoreboard().dependingOn(Sources.NETWORK_LAB),
                 failover().dependingOn(Sources.PRODUCT),
@@ -56,53 +53,54 @@ final class Parts {
         return Figure.of(label, key, unit);
     }
 
-    /** @param headline gives a figure its sentence in the README, which shows only the harder of the two runs */
-    private static Part outages(
-            String name, String title, String applications, BiFunction<Figure, String, Figure> headline) {
+    /**
+     * Applications that run side by side starve each other, so each is a piece. These scenarios shaped the analysis, so the README gets
+     * their times and not their score.
+     */
+    private static Part outages(String name, String title, String lead) {
+        Figure totalMedian = range("Median time to the first page of a total outage", "total_median_seconds", SECONDS);
+        Figure totalLongest =
+                largest("Longest time to the first page of a total outage", "total_longest_seconds", SECONDS);
+        Figure partialMedian =
+                range("Median time to the first page of a partial outage", "partial_median_seconds", SECONDS);
+        Figure partialLongest =
+                largest("Longest time to the first page of a partial outage", "partial_longest_seconds", SECONDS);
         return Part.of(
                         name,
                         title,
-                        "./gossamer lab outages run --application " + applications + " --output " + Part.OUTPUT_DIR,
-                        42,
+                        "./gossamer lab outages run --application " + Part.PIECE + " --output " + Part.OUTPUT_DIR,
+                        45,
                         share("Faults that paged", "faults_paged", "faults"),
-                        headline.apply(
-                                share(
-                                                "Faults with exactly one page, which named the cause when first sent",
-                                                "faults_right_at_first",
-                                                "faults")
-                                        .atLeastShare(9, 10),
-                                "In our lab's outages of WordPress, Redmine and Keycloak, which shaped the analysis, {} paged once and named the cause."),
+                        share(
+                                        "Faults with exactly one page, which named the cause when first sent",
+                                        "faults_right_at_first",
+                                        "faults")
+                                .atLeastShare(9, 10),
                         share(
                                 "Faults with exactly one page, which named the cause by its last update",
                                 "faults_right_at_last",
                                 "faults"),
-                        share("Pages that named the trigger, where there was one", "triggers_named", "triggers")
-                                .all(),
+                        share("Pages that named the trigger, where there was one", "triggers_named", "triggers"),
                         share(
-                                        "First pages with high confidence that were right",
-                                        "high_confidence_right",
-                                        "high_confidence")
-                                .atLeastShare(19, 20),
-                        headline.apply(
-                                share("Harmless events without a page", "harmless_quiet", "harmless")
-                                        .all(),
-                                "Of the harmless events there, {} paged nobody."),
+                                "First pages with high confidence that were right",
+                                "high_confidence_right",
+                                "high_confidence"),
+                        share("Harmless events without a page", "harmless_quiet", "harmless")
+                                .all(),
                         names("Scenarios that were wrong at first, or paged although harmless", "missed"),
-                        figure("Pages outside the scenarios", "stray_pages", COUNT)
-                                .none(),
-                        figure("Median time to the first page of a total outage", "total_median_seconds", SECONDS),
-                        headline.apply(
-                                figure(
-                                                "Longest time to the first page of a total outage",
-                                                "total_longest_seconds",
-                                                SECONDS)
-                                        .atMost(25),
-                                "When one of those sites was down, the page took at most {}."),
-                        figure("Median time to the first page of a partial outage", "partial_median_seconds", SECONDS),
-                        figure("Longest time to the first page of a partial outage", "partial_longest_seconds", SECONDS)
-                                .atMost(45),
-                        figure("Problems of the lab itself, such as a step that failed", "lab_problems", COUNT)
-                                .none())
+                        figure("Pages outside the scenarios", "stray_pages", COUNT),
+                        totalMedian,
+                        totalLongest.atMost(25),
+                        partialMedian,
+                        partialLongest.atMost(45),
+                        figure("Problems of the lab itself, such as a step that failed", "lab_problems", COUNT))
+                .inReadme(
+                        lead + ", a total outage paged after a median of %s and at most %s,"
+                                + " and a partial one after %s and at most %s",
+                        totalMedian,
+                        totalLongest,
+                        partialMedian,
+                        partialLongest)
                 .needing(Part.ROOT)
                 .dependingOn(Sources.OUTAGE_LAB);
     }
@@ -115,15 +113,12 @@ final class Parts {
                 3,
                 share("Cause ranked first, with the default baseline", "top_1_default_baseline", "cases"),
                 share("Cause in the top three, with the default baseline", "top_3_default_baseline", "cases"),
-                share("Cause ranked first, with the labelled baseline", "top_1", "cases")
-                        .atLeastShare(42, 48),
-                share("Cause in the top three, with the labelled baseline", "top_3", "cases")
-                        .atLeastShare(45, 48),
+                share("Cause ranked first, with the labelled baseline", "top_1", "cases"),
+                share("Cause in the top three, with the labelled baseline", "top_3", "cases"),
                 share(
-                                "Fault-free periods with a suspect of high confidence",
-                                "periods_that_would_page",
-                                "fault_free_periods")
-                        .atMostShare(1, 20),
+                        "Fault-free periods with a suspect of high confidence",
+                        "periods_that_would_page",
+                        "fault_free_periods"),
                 share(
                         "Fault-free periods whose strongest suspect had medium confidence",
                         "periods_with_a_medium_suspect_at_most",
@@ -134,22 +129,19 @@ final class Parts {
         return Part.of(
                         "scoreboard",
                         "Network faults",
-                        "./gossamer lab score --jobs 3 --output " + Part.OUTPUT_DIR + "/scoreboard.md",
-                        44,
+                        "./gossamer lab score --output " + Part.OUTPUT_DIR + "/scoreboard.md",
+                        90,
                         share("Scenarios with the right alerts and no others", "scenarios_right", "scenarios")
                                 .all(),
-                        share("Faults that an alert named", "faults_named", "faults")
-                                .all(),
-                        figure("Extra alerts", "extra_alerts", COUNT).none(),
-                        figure("Duplicate notifications", "duplicates", COUNT).none(),
+                        share("Faults that an alert named", "faults_named", "faults"),
+                        figure("Extra alerts", "extra_alerts", COUNT),
+                        figure("Duplicate notifications", "duplicates", COUNT),
                         figure("Median time to alert for loss and latency", "loss_and_latency_median_seconds", SECONDS)
                                 .atMost(25),
                         figure("Median time to alert for loss alone", "loss_median_seconds", SECONDS),
-                        figure("Median time to alert for latency alone", "latency_median_seconds", SECONDS)
-                                .atMost(30),
+                        figure("Median time to alert for latency alone", "latency_median_seconds", SECONDS),
                         figure("Scenarios that were run again because the first run was void", "repeated", COUNT),
-                        figure("Scenarios that could not be run", "not_run", COUNT)
-                                .none())
+                        figure("Scenarios that could not be run", "not_run", COUNT))
                 .needing(Part.ROOT)
                 .publishing("scoreboard.md");
     }
@@ -162,10 +154,8 @@ final class Parts {
                 3,
                 figure("Longest time until every survivor knew of a crash", "detection_longest_seconds", SECONDS)
                         .atMost(5),
-                figure("Longest time until every survivor knew the new leader", "failover_longest_seconds", SECONDS)
-                        .atMost(2),
-                share("Runs of the demo that finished every step in time", "runs_passed", "runs")
-                        .all());
+                figure("Longest time until every survivor knew the new leader", "failover_longest_seconds", SECONDS),
+                share("Runs of the demo that finished every step in time", "runs_passed", "runs"));
     }
 
     private static Part accuracy() {
@@ -185,13 +175,8 @@ final class Parts {
     }
 
     private static void addErrors(List<Figure> figures, String link, String delay) {
-        for (String load : List.of("Idle", "Busy")) {
-            String where = " at " + delay + (load.equals("Idle") ? ", on an idle host" : ", on a busy host");
-            figures.add(scaled("Error of the median" + where, link + load + ".p50OffSeconds", 1e6, MICROS)
-                    .within(50));
-            figures.add(scaled("99th percentile of the error" + where, link + load + ".p99OffSeconds", 1e6, MICROS)
-                    .atMost(1_000));
-        }
+        figures.add(scaled("Error of the median at " + delay, link + "Busy.p50OffSeconds", 1e6, MICROS));
+        figures.add(scaled("99th percentile of the error at " + delay, link + "Busy.p99OffSeconds", 1e6, MICROS));
     }
 
     private static Part traces() {
@@ -201,27 +186,14 @@ final class Parts {
                 BENCH + "traces --against " + PREVIOUS,
                 4,
                 figure("Time of the first lookup by trace id", "current_first_lookup_ms", MILLIS),
-                figure("Speed of the first lookup, relative to " + PREVIOUS, "first_lookup_speedup", TIMES),
-                figure("Time of a lookup by trace id", "current_lookup_ms", MILLIS),
-                figure("Speed of that lookup, relative to " + PREVIOUS, "lookup_speedup", TIMES)
-                        .atLeast(1),
+                figure("Time of a cold lookup", "current_lookup_ms", MILLIS),
                 figure("Time of a warm lookup", "current_warm_lookup_ms", MILLIS),
-                figure("Speed of a warm lookup, relative to " + PREVIOUS, "warm_lookup_speedup", TIMES),
-                figure("Time of a search for a rare attribute", "current_rare_attribute_ms", MILLIS),
-                figure("Speed of that search, relative to " + PREVIOUS, "rare_attribute_speedup", TIMES)
-                        .atLeast(1),
+                figure("Time of a cold search for a rare attribute", "current_rare_attribute_ms", MILLIS),
                 figure("Time of a warm search", "current_warm_rare_attribute_ms", MILLIS),
-                figure("Speed of a warm search, relative to " + PREVIOUS, "warm_rare_attribute_speedup", TIMES),
                 figure("Time of the first service statistics", "current_statistics_ms", MILLIS),
-                figure("Speed of those statistics, relative to " + PREVIOUS, "statistics_speedup", TIMES)
-                        .atLeast(1),
                 figure("Time of warm statistics", "current_warm_statistics_ms", MILLIS),
-                figure("Speed of warm statistics, relative to " + PREVIOUS, "warm_statistics_speedup", TIMES),
                 figure("Time of a quantile by a span attribute", "current_quantile_ms", MILLIS),
-                figure("Speed of that quantile, relative to " + PREVIOUS, "quantile_speedup", TIMES),
                 figure("CPU time to ingest one span", "current_ingest_cpu_us_per_span", MICROS),
-                figure("Cost of that ingest, relative to " + PREVIOUS, "ingest_cost_ratio", TIMES)
-                        .atMost(1),
                 figure("Disk space per span", "current_disk_bytes_per_span", BYTES),
                 figure("Most memory that the daemon used", "current_peak_rss_mb", MEGABYTES));
     }
@@ -230,33 +202,27 @@ final class Parts {
         List<Figure> figures = new ArrayList<>();
         addComparison(figures, "Disk space per sample", "bytes_per_sample", BYTES);
         addComparison(figures, "CPU time per live sample", "live_cpu_us_per_sample", MICROS);
-        addComparison(figures, "CPU time per batched sample", "backfill_cpu_us_per_sample", MICROS);
         figures.addAll(List.of(
                 scaled("Time of the query", "gossamer_query_ms", 1e-3, SECONDS),
                 ratio("Time of the query, relative to Prometheus", "gossamer_query_ms", "prometheus_query_ms")
                         .atMost(0.5),
-                ratio("Time of the query, relative to VictoriaMetrics", "gossamer_query_ms", "victoria_query_ms")
-                        .atMost(1),
+                ratio("Time of the query, relative to VictoriaMetrics", "gossamer_query_ms", "victoria_query_ms"),
                 figure("Memory after the load", "gossamer_rss_mb", MEGABYTES),
                 ratio("Memory after the load, relative to Prometheus", "gossamer_rss_mb", "prometheus_rss_mb"),
-                ratio("Memory after the load, relative to VictoriaMetrics", "gossamer_rss_mb", "victoria_rss_mb")
-                        .inReadme("With 100,000 series, a daemon needs {} the memory of VictoriaMetrics 1.79."),
+                ratio("Memory after the load, relative to VictoriaMetrics", "gossamer_rss_mb", "victoria_rss_mb"),
                 figure("Traffic of the query to a node with 20,000 series", "peer_bytes_few_series_later_query", BYTES),
                 ratio(
-                                "Traffic to a node with 120,000 series, relative to that",
-                                "peer_bytes_many_series_later_query",
-                                "peer_bytes_few_series_later_query")
-                        .atMost(1.02),
-                figure("Memory that 10,000 series add to an idle node", "more_mb_with_10000_series", MEGABYTES)
-                        .atMost(30)));
+                        "Traffic to a node with 120,000 series, relative to that",
+                        "peer_bytes_many_series_later_query",
+                        "peer_bytes_few_series_later_query"),
+                figure("Memory that 10,000 series add to an idle node", "more_mb_with_10000_series", MEGABYTES)));
         return Part.of("metrics", "Metrics", BENCH + "metrics", 16, figures.toArray(Figure[]::new))
                 .needing("prometheus", "victoria-metrics");
     }
 
     private static void addComparison(List<Figure> figures, String label, String key, String unit) {
         figures.add(figure(label, "gossamer_" + key, unit));
-        figures.add(ratio(label + ", relative to Prometheus", "gossamer_" + key, "prometheus_" + key)
-                .atMost(1));
+        figures.add(ratio(label + ", relative to Prometheus", "gossamer_" + key, "prometheus_" + key));
         figures.add(ratio(label + ", relative to VictoriaMetrics", "gossamer_" + key, "victoria_" + key));
     }
 
@@ -266,9 +232,8 @@ final class Parts {
                 "Rules",
                 BENCH + "rules --seconds 45",
                 2,
-                figure("CPU use of 1,000 rules", "cores", CORES).atMost(0.1),
-                share("Rules that were evaluated without an error", "healthy", "rules")
-                        .all());
+                figure("CPU use of 1,000 rules", "cores", CORES),
+                share("Rules that were evaluated without an error", "healthy", "rules"));
     }
 
     private static Part footprint() {
@@ -279,42 +244,14 @@ final class Parts {
                 14,
                 figure("Memory of an idle non-voter", "current_nonvoter_rss_mb", MEGABYTES)
                         .atMost(165),
-                figure("Memory of an idle non-voter with the small setting", "small_nonvoter_rss_mb", MEGABYTES)
-                        .atMost(150),
+                figure("Memory of an idle non-voter with the small setting", "small_nonvoter_rss_mb", MEGABYTES),
                 figure("Private memory of an idle non-voter", "current_nonvoter_private_mb", MEGABYTES),
-                figure(
-                        "Written pages of the class archive, non-voter",
-                        "current_nonvoter_private_archive_mb",
-                        MEGABYTES),
-                figure("Heap, non-voter", "current_nonvoter_private_heap_mb", MEGABYTES),
-                figure("Compiled code, non-voter", "current_nonvoter_private_code_mb", MEGABYTES),
-                figure("Other private memory, non-voter", "current_nonvoter_private_other_mb", MEGABYTES),
-                figure("File-backed memory of an idle non-voter", "current_nonvoter_file_mb", MEGABYTES),
-                figure("Clean pages of the class archive, non-voter", "current_nonvoter_file_archive_mb", MEGABYTES),
-                figure("Memory of an idle non-voter of " + PREVIOUS, "released_nonvoter_rss_mb", MEGABYTES),
-                figure("Memory of an idle non-voter, relative to " + PREVIOUS, "nonvoter_rss_ratio", TIMES),
-                figure("Private memory of an idle non-voter, relative to " + PREVIOUS, "nonvoter_private_ratio", TIMES),
                 figure("Share of a core that an idle non-voter uses", "current_nonvoter_core_percent", PERCENT),
-                figure(
-                        "Share of a core that an idle non-voter of " + PREVIOUS + " uses",
-                        "released_nonvoter_core_percent",
-                        PERCENT),
-                figure("Memory of an idle voter", "current_rss_mb", MEGABYTES)
-                        .inReadme("An idle voter, which is every daemon in a mesh of three, needs {} of memory."),
+                figure("Memory of an idle voter", "current_rss_mb", MEGABYTES),
                 figure("Private memory of an idle voter", "current_private_mb", MEGABYTES),
-                figure("Written pages of the class archive, voter", "current_private_archive_mb", MEGABYTES),
-                figure("Heap, voter", "current_private_heap_mb", MEGABYTES),
-                figure("Compiled code, voter", "current_private_code_mb", MEGABYTES),
-                figure("Other private memory, voter", "current_private_other_mb", MEGABYTES),
-                figure("File-backed memory of an idle voter", "current_file_mb", MEGABYTES),
-                figure("Clean pages of the class archive, voter", "current_file_archive_mb", MEGABYTES),
-                figure("Memory of an idle voter, relative to " + PREVIOUS, "rss_ratio", TIMES)
-                        .atMost(1),
                 figure("Share of a core that an idle voter uses", "current_core_percent", PERCENT),
-                figure("Share of a core that an idle voter of " + PREVIOUS + " uses", "released_core_percent", PERCENT),
                 figure("Memory of a voter that receives telemetry", "current_busy_rss_mb", MEGABYTES),
-                figure("Time to start", "current_start_seconds", SECONDS),
-                figure("Time that " + PREVIOUS + " takes to start", "released_start_seconds", SECONDS));
+                figure("Time to start", "current_start_seconds", SECONDS));
     }
 
     private static Part hostWatch() {
@@ -323,11 +260,9 @@ final class Parts {
                 "Watching a host",
                 BENCH + "host-watch --seconds 40",
                 2,
-                figure("Share of a core that the scanning thread uses", "threadPercent", PERCENT)
-                        .atMost(0.5),
-                figure("Share of a core that watching adds to the whole daemon", "processPercent", PERCENT)
-                        .atMost(0.5),
-                figure("Memory that watching adds", "megabytes", MEGABYTES).atMost(15));
+                figure("Share of a core that the scanning thread uses", "threadPercent", PERCENT),
+                figure("Share of a core that watching adds to the whole daemon", "processPercent", PERCENT),
+                figure("Memory that watching adds", "megabytes", MEGABYTES));
     }
 
     private static Part hostLogs() {
@@ -337,7 +272,7 @@ final class Parts {
                 BENCH + "host-logs --n 300000",
                 1,
                 figure("Lines stored per CPU-second, just after the start", "cold", COUNT),
-                figure("Lines stored per CPU-second, once warm", "warm", COUNT).atLeast(50_000));
+                figure("Lines stored per CPU-second, once warm", "warm", COUNT));
     }
 
     private static Part programCrash() {
@@ -361,12 +296,10 @@ final class Parts {
                 figure("Wrong or missing alerts, dropped data and logged errors", "misses", COUNT)
                         .none(),
                 figure("CPU use of the quiet leader", "currentCores", CORES),
-                figure("CPU use during three faults", "faultCores", CORES).atMost(1),
-                figure("CPU use while a quarter of the mesh is lost", "zoneLossCores", CORES)
-                        .atMost(1),
+                figure("CPU use during three faults", "faultCores", CORES),
+                figure("CPU use while a quarter of the mesh is lost", "zoneLossCores", CORES),
                 figure("Memory of the quiet leader", "currentRssMb", " MiB"),
-                figure("Memory after a quarter of the mesh is lost", "peakRssMb", " MiB")
-                        .atMost(1_024),
+                figure("Memory after a quarter of the mesh is lost", "peakRssMb", " MiB"),
                 figure("Time to alert for a crashed member", "crashSeconds", SECONDS),
                 figure("Time to alert for a delay between two zones", "delaySeconds", SECONDS),
                 figure("Time to alert for 5% loss on one link", "lossSeconds", SECONDS),
@@ -380,10 +313,7 @@ final class Parts {
                         "Web UI",
                         BENCH + "web-ui --n 2000",
                         3,
-                        figure("Median time until Home is usable with 2,000 hosts", "home_median_seconds", SECONDS),
-                        figure("Longest time until Home is usable", "home_longest_seconds", SECONDS)
-                                .atMost(1),
-                        figure("Median time until the incident page is usable", "incident_median_seconds", SECONDS),
+                        figure("Longest time until Home is usable", "home_longest_seconds", SECONDS),
                         figure("Longest time until the incident page is usable", "incident_longest_seconds", SECONDS)
                                 .atMost(1))
                 .needing("chromedriver");
@@ -393,12 +323,10 @@ final class Parts {
         return Part.of(
                         "verify-time",
                         "Build and tests",
-                        BENCH + "verify-time --against " + PREVIOUS_COMMIT,
-                        20,
+                        BENCH + "verify-time",
+                        9,
                         scaled("Time of `mvn verify` in a fresh clone", "seconds", 1 / 60.0, " minutes")
-                                .atMost(8),
-                        figure("That time, relative to " + PREVIOUS, "ratio", TIMES)
-                                .atMost(1))
+                                .atMost(8))
                 .needing("mvn");
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -32,7 +33,7 @@ public final class ReleaseCommand implements Callable<Integer> {
     @Option(names = "--list", description = "List the parts with their usual duration and their state.")
     private boolean list;
 
-    @Option(names = "--only", split = ",", paramLabel = "PART", description = "Run only these parts.")
+    @Option(names = "--only", split = ",", paramLabel = "PART", description = "Run only these parts or pieces.")
     private List<String> only = List.of();
 
     @Option(names = "--again", description = "Repeat the parts of --only. The last result counts.")
@@ -131,10 +132,9 @@ public final class ReleaseCommand implements Callable<Integer> {
     }
 
     private static Part find(List<Part> parts, String name) {
-        return parts.stream()
+        return Stream.concat(parts.stream(), Part.splitAll(parts).stream())
                 .filter(part -> part.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("no part is named '" + name + "'; the parts are "
-                        + String.join(", ", parts.stream().map(Part::name).toList())));
+                .orElseThrow(() -> new IllegalArgumentException("no part is named '" + name + "'; see --list"));
     }
 }

@@ -22,6 +22,7 @@ final class ReleaseRun {
     private static final int CHANGES_SHOWN_MAX = 10;
 
     private final List<Part> parts;
+    private final List<Part> pieces;
     private final WorkTree tree;
     private final ResultStore store;
     private final Machine machine;
@@ -36,6 +37,7 @@ final class ReleaseRun {
             Optional<Path> faults,
             PrintStream out) {
         this.parts = parts;
+        this.pieces = Part.splitAll(parts);
         this.tree = tree;
         this.store = store;
         this.machine = machine;
@@ -60,7 +62,7 @@ final class ReleaseRun {
             }
             List<Part> skipped = new ArrayList<>();
             List<Part> due = new ArrayList<>();
-            for (Part part : chosen) {
+            for (Part part : Part.splitAll(chosen)) {
                 if (!again && store.latest(part).isPresent()) {
                     out.println(part.name() + " is already measured. To repeat it, use --only " + part.name()
                             + " --again.");
@@ -85,9 +87,9 @@ final class ReleaseRun {
 
     void list() throws IOException {
         out.println("Results of commit " + store.commit() + " are in " + store.directory() + "\n");
-        out.printf("%-18s %7s  %s%n", "PART", "MINUTES", "STATE");
-        for (Part part : parts) {
-            out.printf("%-18s %7d  %s%n", part.name(), part.usual().toMinutes(), state(part));
+        out.printf("%-20s %7s  %s%n", "PART", "MINUTES", "STATE");
+        for (Part part : pieces) {
+            out.printf("%-20s %7d  %s%n", part.name(), part.usual().toMinutes(), state(part));
         }
         long minutes =
                 pending().stream().mapToLong(part -> part.usual().toMinutes()).sum();
@@ -101,7 +103,7 @@ final class ReleaseRun {
         }
         boolean hasResults = false;
         for (Part part : parts) {
-            hasResults |= store.latestOrKept(part).isPresent();
+            hasResults |= !store.published(part).isEmpty();
         }
         if (!hasResults) {
             throw new Refusal("No part was measured on commit " + store.commit() + "; see --list.");
@@ -133,8 +135,7 @@ final class ReleaseRun {
                         "The work tree changed while " + part.name() + " ran, so its result is not recorded.");
             }
             store.save(part, attempt, result);
-            out.println("\n" + FiguresPage.table(part, result) + "\n");
-            FiguresPage.unlistedMiss(part, result).ifPresent(out::println);
+            out.println("\n" + FiguresPage.table(part, List.of(result.figures())) + "\n");
             out.println(part.name() + ": " + state(part));
             return true;
         } catch (PartProcess.Crash crash) {
@@ -146,6 +147,7 @@ final class ReleaseRun {
 
     private PartResult run(Part part, Path attempt, double otherCoresBefore)
             throws IOException, InterruptedException, PartProcess.Crash {
+        String version = tree.version();
         String startedAt = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
         long startNanos = System.nanoTime();
         PartProcess.Finished finished = PartProcess.run(
@@ -158,6 +160,7 @@ final class ReleaseRun {
                 finished.stolenShareInWorstMinute());
         return new PartResult(
                 store.commit(),
+                version,
                 part.command(),
                 startedAt,
                 seconds,
@@ -169,7 +172,7 @@ final class ReleaseRun {
 
     private void finish(List<Part> skipped) throws IOException {
         List<Part> pending = pending();
-        if (pending.size() == parts.size()) {
+        if (pending.size() == pieces.size()) {
             return;
         }
         Path draft = Files.writeString(store.directory().resolve(FiguresPage.FILE), FiguresPage.render(parts, store));
@@ -212,7 +215,7 @@ final class ReleaseRun {
 
     private List<Part> pending() throws IOException {
         List<Part> pending = new ArrayList<>();
-        for (Part part : parts) {
+        for (Part part : pieces) {
             if (store.latest(part).isEmpty()) {
                 pending.add(part);
             }
@@ -233,10 +236,11 @@ final class ReleaseRun {
                     + (needs.isEmpty() ? "" : "; needs " + String.join(" and ", needs));
         }
         PartResult result = stored.get().result();
-        int misses = Math.max(result.misses(part).size(), result.exitCode());
+        long misses = part.misses(List.of(result.figures()));
         return "measured on " + result.date() + " at commit " + stored.get().shortCommit() + " in " + result.seconds()
-                + " s; "
-                + (misses == 0 ? "no target missed" : "targets missed: " + misses)
+                + " s"
+                + (misses == 0 ? "" : "; targets missed: " + misses)
+                + (misses == 0 && result.exitCode() != 0 ? "; its output reports a miss" : "")
                 + result.disturbance().map(why -> "; disturbed: " + why).orElse("");
     }
 }

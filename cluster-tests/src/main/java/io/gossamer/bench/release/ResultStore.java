@@ -35,6 +35,10 @@ record ResultStore(WorkTree tree, Path state, String commit, boolean isTrial) {
         String shortCommit() {
             return result.commit().substring(0, COMMIT_DIGITS);
         }
+
+        static List<JsonObject> figuresOf(List<Stored> results) {
+            return results.stream().map(stored -> stored.result().figures()).toList();
+        }
     }
 
     String shortCommit() {
@@ -68,7 +72,19 @@ record ResultStore(WorkTree tree, Path state, String commit, boolean isTrial) {
         }
     }
 
-    /** The result for this commit's sources, or else the last one that the checkout has for the same command. */
+    /** The results of a part's pieces once each has one. Until then, the result of a run in one piece, if there is one. */
+    List<Stored> published(Part part) throws IOException {
+        List<Part> pieces = part.split();
+        List<Stored> results = new ArrayList<>();
+        for (Part piece : pieces) {
+            latestOrKept(piece).ifPresent(results::add);
+        }
+        return results.size() == pieces.size()
+                ? List.copyOf(results)
+                : latestOrKept(part).stream().toList();
+    }
+
+    /** The result for this commit's sources, or else the last one that the checkout has. */
     Optional<Stored> latestOrKept(Part part) throws IOException {
         Optional<Stored> latest = latest(part);
         Path file = tree.result(part);
@@ -77,15 +93,14 @@ record ResultStore(WorkTree tree, Path state, String commit, boolean isTrial) {
         }
         JsonObject kept = parse(file);
         return Optional.of(new Stored(
-                        GSON.fromJson(kept, PartResult.class),
-                        kept.has(RUNS) ? kept.get(RUNS).getAsInt() : 1))
-                .filter(stored -> stored.result().command().equals(part.command()));
+                GSON.fromJson(kept, PartResult.class),
+                kept.has(RUNS) ? kept.get(RUNS).getAsInt() : 1));
     }
 
     Optional<Stored> latest(Part part) throws IOException {
         List<Stored> valid = new ArrayList<>();
         latestOfCommit(part).ifPresent(valid::add);
-        if (!isTrial && part.sources().isPresent()) {
+        if (!isTrial && part.sources().isPresent() && Files.isDirectory(state)) {
             for (String ancestor : tree.ancestors(commit)) {
                 ResultStore earlier = new ResultStore(tree, state, ancestor, false);
                 if (!earlier.attempts(part).isEmpty()

@@ -9,30 +9,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** {@code verify-time [--against COMMIT]}: the time of {@code mvn verify} in a fresh clone of this commit, and then of the other. */
+/** {@code verify-time}: the time of {@code mvn verify} in a fresh clone of this commit. */
 public final class VerifyTimeBench {
     private static final Duration TARGET = Duration.ofMinutes(8);
 
     private VerifyTimeBench() {}
 
-    /** True if the targets are met. A build that fails has no time, and throws. */
+    /** True if the target is met. A build that fails has no time, and throws. */
     public static boolean run(Call call) throws IOException, InterruptedException {
-        String against = call.options().get("against");
         Figures figures = new Figures("verify-time");
-        double seconds = secondsAt("HEAD");
-        figures.atMost("seconds", seconds, (double) TARGET.toSeconds());
-        if (against != null) {
-            figures.atMost("ratio", seconds / figures.put("released_seconds", secondsAt(against)), 1);
-        }
+        figures.atMost("seconds", seconds(), (double) TARGET.toSeconds());
         return figures.end();
     }
 
-    private static double secondsAt(String revision) throws IOException, InterruptedException {
+    private static double seconds() throws IOException, InterruptedException {
         Path checkout = Path.of("").toAbsolutePath();
         Path clone = Files.createTempDirectory("gossamer-verify");
         try {
             execute(clone, "git", "clone", "--quiet", "--shared", "--no-checkout", checkout.toString(), ".");
-            execute(clone, "git", "checkout", "--quiet", "--detach", new WorkTree(checkout).commit(revision));
+            execute(clone, "git", "checkout", "--quiet", "--detach", new WorkTree(checkout).commit("HEAD"));
             long startNanos = System.nanoTime();
             execute(clone, "mvn", "-B", "-ntp", "verify");
             // Maven may end with colour codes and no newline.

@@ -3,9 +3,12 @@ package io.gossamer.bench.release;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The git checkout that is measured. The files that a release run writes do not count as changes to it. */
 record WorkTree(Path top) {
@@ -15,6 +18,16 @@ record WorkTree(Path top) {
 
     private static final List<String> GENERATED =
             List.of(Headlines.FILE, PAGES + FiguresPage.FILE, PAGES + "scoreboard.md", RESULTS);
+    private static final Pattern VERSION = Pattern.compile("<version>([^<]+)</version>");
+
+    /** The project's version, which is the first in pom.xml. */
+    String version() throws IOException {
+        Matcher version = VERSION.matcher(Files.readString(top.resolve("pom.xml")));
+        if (!version.find()) {
+            throw new IOException("pom.xml has no version");
+        }
+        return version.group(1);
+    }
 
     /** The full id of a commit, such as {@code HEAD}. */
     String commit(String name) throws IOException {

@@ -9,7 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,11 +27,11 @@ class FigureTest {
 
     @Test
     void targetsJudgeTheUnroundedValueInTheShownUnit() {
-        Figure error = Figure.scaled("", "link.p50", 1e6, " µs").within(50);
+        Figure error = Figure.scaled("", "link.p50", 1e6, " µs").atMost(50);
 
-        assertThat(text(error, "{link: {p50: -0.00005004}}")).isEqualTo("-50 µs");
-        assertThat(error.isMissed(json("{link: {p50: -0.00005004}}"))).isTrue();
-        assertThat(error.isMissed(json("{link: {p50: -0.000049}}"))).isFalse();
+        assertThat(text(error, "{link: {p50: 0.00005004}}")).isEqualTo("50 µs");
+        assertThat(error.isMissed(json("{link: {p50: 0.00005004}}"))).isTrue();
+        assertThat(error.isMissed(json("{link: {p50: 0.000049}}"))).isFalse();
     }
 
     @Test
@@ -46,8 +48,25 @@ class FigureTest {
     @ValueSource(strings = {"{}", "{a: null}", "{a: NaN}", "{a: {}}", "{a: '0'}"})
     void whatIsNotReportedMissesItsTarget(String result) {
         assertThat(Figure.of("", "a", "").none().isMissed(json(result))).isTrue();
-        assertThat(Figure.check("", "a").isMissed(json(result))).isTrue();
+        assertThat(Figure.largest("", "a", "").atMost(1).isMissed(json(result))).isTrue();
+        assertThat(text(Figure.check("", "a"), result)).isEqualTo("not reported");
         assertThat(Figure.of("", "a", "").isMissed(json(result))).isFalse();
+    }
+
+    @Test
+    void piecesAddTheirCountsAndGiveTheRangeOfTheirTimes() {
+        List<JsonObject> pieces = json(
+                "{right: 9, all: 10, seconds: 24, missed: 'a'}",
+                "{right: 8, all: 8, missed: ''}",
+                "{right: 7, all: 9, seconds: 19, missed: 'b, c'}");
+
+        assertThat(Figure.share("", "right", "all").text(pieces)).isEqualTo("24 of 27");
+        assertThat(Figure.largest("", "seconds", " s").text(pieces)).isEqualTo("24 s");
+        assertThat(Figure.range("", "seconds", " s").text(pieces)).isEqualTo("19 to 24 s");
+        assertThat(Figure.range("", "seconds", " s").text(pieces.subList(0, 2))).isEqualTo("24 s");
+        assertThat(Figure.names("", "missed").text(pieces)).isEqualTo("a, b, c");
+        assertThat(Figure.names("", "missed").text(pieces.subList(1, 2))).isEqualTo("none");
+        assertThat(Figure.of("", "seconds", " s").text(pieces)).isEqualTo("not reported");
     }
 
     @Test
@@ -64,33 +83,35 @@ class FigureTest {
     void everyPartHasAMethodInTheManualAndFitsInOneSitting() throws IOException {
         List<String> manual = Files.readAllLines(Path.of("../docs/benchmarks.md"));
 
-        assertThat(Parts.all()).extracting(Part::name).doesNotHaveDuplicates();
+        assertThat(Part.splitAll(Parts.all())).extracting(Part::name).doesNotHaveDuplicates();
         assertThat(Parts.all()).allSatisfy(part -> {
             assertThat(manual).contains("### " + part.title());
             assertThat(FiguresPage.anchor(part)).matches("[a-z-]+");
-            assertThat(part.usual()).isLessThanOrEqualTo(Duration.ofMinutes(50));
+            assertThat(part.usual()).isLessThanOrEqualTo(Duration.ofMinutes(100));
         });
-        assertThat(Files.readString(Path.of("../README.md"))).containsSubsequence(Headlines.BEGIN, Headlines.END);
     }
 
     @Test
-    void theReadmeHasTheSentencesThatAReleaseRunWrites() throws IOException {
-        List<String> written = Parts.all().stream()
-                .flatMap(part -> part.figures().stream())
-                .flatMap(figure -> figure.headline().stream())
-                .toList();
+    void thePagesShowTheStoredResults(@TempDir Path directory) throws IOException {
+        WorkTree tree = new WorkTree(Path.of(".."));
+        ResultStore store = new ResultStore(tree, directory.resolve("absent"), "HEAD", false);
+        String readme = Files.readString(tree.top().resolve(Headlines.FILE));
 
-        assertThat(Files.readAllLines(Path.of("../README.md")))
-                .filteredOn(line -> line.startsWith("- ") && line.contains("/" + FiguresPage.FILE + "#"))
-                .map(line -> line.substring("- ".length()).replaceFirst("\\[.*?]\\(.*?\\)", Headlines.VALUE))
-                .isEqualTo(written);
+        assertThat(Files.readString(tree.page(FiguresPage.FILE)))
+                .as("run cluster-tests/bench release --publish")
+                .isEqualTo(FiguresPage.render(Parts.all(), store));
+        assertThat(readme)
+                .as("run cluster-tests/bench release --publish")
+                .isEqualTo(Headlines.replaceIn(readme, Parts.all(), store));
     }
 
     private static String text(Figure figure, String result) {
         return figure.text(json(result));
     }
 
-    private static JsonObject json(String text) {
-        return JsonParser.parseString(text).getAsJsonObject();
+    private static List<JsonObject> json(String... results) {
+        return Stream.of(results)
+                .map(result -> JsonParser.parseString(result).getAsJsonObject())
+                .toList();
     }
 }

@@ -46,6 +46,7 @@ class ReleaseRunTest {
     void createCheckout() throws Exception {
         tree = new WorkTree(Files.createDirectory(directory.resolve("checkout")));
         Files.writeString(readme(), "Before\n" + Headlines.BEGIN + "old list\n" + Headlines.END + "After\n");
+        Files.writeString(tree.top().resolve("pom.xml"), "<version>1.0</version>");
         shell("git init -q && mkdir -p docs/reference && echo old | tee source > docs/reference/scoreboard.md"
                 + " && git add . && " + COMMIT + " -m first");
         parts = List.of(part("one", "echo raw; echo '{\"seconds\":3}'"), part("two", "echo '{\"seconds\":7}'; exit 1"));
@@ -60,10 +61,10 @@ class ReleaseRunTest {
 
         assertThat(page())
                 .content()
-                .contains("commit `" + tree.commit("HEAD").substring(0, 8) + "`, on a test machine.")
-                .contains("The run met 1 of 2 targets.\nThese parts have misses: [two](#two).")
-                .contains("```\nsh ../one.sh OUTPUT_DIR\n```")
-                .contains("| Time | 3 s | at most 5 s | yes |", "| Time | 7 s | at most 5 s | **no** |")
+                .contains("Every figure was measured with **Gossamer 1.0**, on a test machine.")
+                .contains("meet 1 of 2 targets", "These parts have misses: [two](#two).")
+                .contains("```sh\nsh ../one.sh OUTPUT_DIR\n```")
+                .contains("| Time | 3 s | at most 5 s |", "| Time | **7 s** | at most 5 s |")
                 .doesNotContain(directory.toString(), "disturbed");
         assertThat(results().resolve("one/1/stdout.txt")).content().startsWith("raw\n");
         assertThat(results().resolve("one/2")).doesNotExist();
@@ -96,12 +97,10 @@ class ReleaseRunTest {
                 .isEqualTo("Before\n" + Headlines.BEGIN
                         + """
 
-                        - Part one took [3 s](docs/reference/figures.md#one).
-                        - Part two took [7 s](docs/reference/figures.md#two).
+                        - Part one took 3 s ([measured with 1.0](docs/reference/figures.md#one)).
+                        - Part two took 7 s ([measured with 1.0](docs/reference/figures.md#two)).
 
-                        These were measured on commit `%s`.
-
-                        """.formatted(tree.commit("HEAD").substring(0, 8)) + Headlines.END + "After\n");
+                        """ + Headlines.END + "After\n");
 
         Files.writeString(readme(), "No list");
         assertThatThrownBy(() -> run(false).publish()).hasMessageStartingWith("README.md lacks the lines");
@@ -137,7 +136,7 @@ class ReleaseRunTest {
 
         assertThat(run(false).measure(parts.subList(1, 2), true)).isFalse();
 
-        assertThat(page()).content().contains("| Time | 4 s |", "the last of 2 runs", "met 2 of 2");
+        assertThat(page()).content().contains("| Time | 4 s |", "the last of 2 runs", "meet 2 of 2");
     }
 
     @Test
@@ -161,8 +160,7 @@ class ReleaseRunTest {
         run(false).measure(parts.subList(0, 1), false);
         run(false).measure(parts.subList(0, 1), true);
         String first = store(false).shortCommit();
-        commitFile("source");
-        shell("rm -r ../state");
+        shell("echo '<version>2.0</version>' > pom.xml && " + COMMIT + " -am version && rm -r ../state");
 
         run(false).list();
         run(false).measure(parts.subList(1, 2), false);
@@ -171,13 +169,35 @@ class ReleaseRunTest {
         assertThat(printed.toString(UTF_8)).contains("last measured at commit " + first);
         assertThat(page())
                 .content()
-                .containsSubsequence("## one", "ran at commit `" + first, "the last of 2 runs", "| Time | 3 s |")
-                .containsSubsequence("## two", "ran at commit `" + store(false).shortCommit());
-        assertThat(readme()).content().contains("Part one took", "Part two took");
+                .contains("Measured with **Gossamer 1.0**, on a test machine: [one](#one).")
+                .contains("Measured with **Gossamer 2.0**, on a test machine: [two](#two).")
+                .containsSubsequence("## one", "the last of 2 runs", "| Time | 3 s |", "## two");
+        assertThat(readme()).content().contains("3 s ([measured with 1.0]", "7 s ([measured with 2.0]");
     }
 
     @Test
-    void aFixInRaftRepeatsOnlyThePartsThatDependOnItAndThePagesNameEachCommit() throws Exception {
+    void eachPieceKeepsItsResultAndTogetherTheyReplaceARunInOnePiece() throws Exception {
+        run(false).measure(parts, false);
+        Files.writeString(directory.resolve("piece.sh"), "echo '{\"seconds\":'$1'}'");
+        Figure time = Figure.of("Time", "seconds", " s").atMost(5);
+        parts = List.of(Part.of("one", "one", "sh ../piece.sh " + Part.PIECE, 1, time)
+                .inPieces("2", "4"));
+        List<Part> pieces = Part.splitAll(parts);
+
+        run(false).measure(pieces.subList(0, 1), false);
+        run(false).publish();
+        assertThat(page()).content().contains("sh ../one.sh", "| Time | 3 s |");
+
+        run(false).measure(parts, false);
+        assertThat(printed.toString(UTF_8)).containsOnlyOnce("Running one-2").contains("Running one-4");
+
+        shell("rm -r ../state");
+        run(false).publish();
+        assertThat(page()).content().contains("sh ../piece.sh 2\nsh ../piece.sh 4", "| Time | **6 s** | at most 5 s |");
+    }
+
+    @Test
+    void aFixInRaftRepeatsOnlyThePartsThatDependOnIt() throws Exception {
         parts = List.of(
                 part("one", "echo new > \"$1/scoreboard.md\"; echo '{\"seconds\":3}'")
                         .publishing("scoreboard.md")
@@ -191,15 +211,8 @@ class ReleaseRunTest {
         run(false).measure(parts, false);
 
         assertThat(results().resolve("one")).doesNotExist();
-        assertThat(page())
-                .content()
-                .containsSubsequence(
-                        "written for commit `" + second,
-                        "## one",
-                        "ran at commit `" + first,
-                        "## two",
-                        "ran at commit `" + second);
-        assertThat(readme()).content().contains("measured on commit `" + first + "` or `" + second + "`.");
+        assertThat(tree.result(parts.get(0))).content().contains(first);
+        assertThat(tree.result(parts.get(1))).content().contains(second);
         assertThat(tree.page("scoreboard.md")).hasContent("new\n\nThis ran at commit `" + first + "`.");
 
         run(false).measure(parts.subList(0, 1), true);
@@ -208,8 +221,8 @@ class ReleaseRunTest {
         commitFile("node/src/test/java/NewTest.java");
         run(false).publish();
 
-        assertThat(page()).content().containsOnlyOnce("the last of 2 runs").doesNotContain(first, "not measured");
-        assertThat(readme()).content().contains("measured on commit `" + second + "`.");
+        assertThat(page()).content().containsOnlyOnce("the last of 2 runs").doesNotContain("not measured");
+        assertThat(tree.result(parts.get(0))).content().contains(second);
     }
 
     @ParameterizedTest
@@ -315,9 +328,9 @@ class ReleaseRunTest {
         assertThat(page())
                 .content()
                 .contains("These parts were disturbed: [two](#two).")
-                .contains("on a test machine, and the hypervisor withheld 0.0%")
-                .contains("on another machine, and the hypervisor withheld 8.0%")
-                .containsOnlyOnce("**This run was disturbed:**");
+                .contains("on a test machine: [one](#one).", "on another machine: [two](#two).")
+                .containsOnlyOnce("**A run was disturbed:**")
+                .contains("the hypervisor withheld 8.0%");
     }
 
     @Test
@@ -331,7 +344,7 @@ class ReleaseRunTest {
 
         faults = Optional.of(Files.writeString(directory.resolve("labelled faults"), "{\"seconds\":9}"));
         run(false).measure(parts, false);
-        assertThat(page()).content().contains("| Time | 9 s | | |").doesNotContain("not measured", "labelled faults");
+        assertThat(page()).content().contains("| Time | 9 s |\n").doesNotContain("not measured", "labelled faults");
     }
 
     @Test
@@ -342,7 +355,7 @@ class ReleaseRunTest {
         run(false).measure(parts, false);
 
         assertThat(tree.page("scoreboard.md")).hasContent("new");
-        assertThat(page()).content().contains("a miss that this table does not show");
+        assertThat(printed.toString(UTF_8)).contains("its output reports a miss");
         assertThat(tree.changes()).isEmpty();
     }
 
@@ -356,7 +369,7 @@ class ReleaseRunTest {
         run(false).measure(parts.subList(0, 1), false);
         run(false).list();
         assertThat(printed.toString(UTF_8))
-                .containsPattern("one +1  measured on .*no target missed")
+                .containsPattern("one +1  measured on .* in \\d+ s\\R")
                 .containsPattern("two +1  not measured; needs no-such-program");
     }
 
@@ -397,14 +410,9 @@ class ReleaseRunTest {
 
     private Part part(String name, String script) throws IOException {
         Files.writeString(directory.resolve(name + ".sh"), script);
-        return Part.of(
-                name,
-                name,
-                "sh ../" + name + ".sh " + Part.OUTPUT_DIR,
-                1,
-                Figure.of("Time", "seconds", " s")
-                        .atMost(5)
-                        .inReadme("Part " + name + " took " + Headlines.VALUE + "."));
+        Figure time = Figure.of("Time", "seconds", " s").atMost(5);
+        return Part.of(name, name, "sh ../" + name + ".sh " + Part.OUTPUT_DIR, 1, time)
+                .inReadme("Part " + name + " took %s", time);
     }
 
     private ReleaseRun run(boolean trial) throws IOException {
