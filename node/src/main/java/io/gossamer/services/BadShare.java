@@ -288,14 +288,16 @@ final class BadShare {
                         bad(start, start + pause) == 0 && share * sampled * total(start, start + pause) >= PAUSE_BAD);
     }
 
+    /** Within seconds, two bursts with good requests between them are what a rolling restart causes, however few those are. */
     private boolean isSpread(int length) {
         double whole = share(last, last + length);
+        double expected = scale == Scale.STEPS ? 1 : whole;
         return IntStream.range(0, 3).allMatch(third -> {
             int start = last + third * length / 3;
             int end = last + (third + 1) * length / 3;
             return bad(start, end) > 0
                     ? share(start, end) >= whole / 4
-                    : third == 1 && whole * sampled * total(start, end) < 2;
+                    : third == 1 && expected * sampled * total(start, end) < 2;
         });
     }
 

@@ -89,6 +89,18 @@ class SymptomsTest {
     }
 
     @Test
+    void twoBurstsHaveLastedOnlyIfNothingSucceededBetweenThem() {
+        double[] bad = Arrays.copyOf(new double[] {4, 3, 0, 0, 0, 0, 0, 0, 7}, 30);
+        double[] polls = Arrays.copyOf(new double[] {5, 6, 1, 1, 1, 2, 2, 1, 12}, 30);
+        double[] retries = Arrays.copyOf(new double[] {5, 6, 0, 0, 0, 0, 0, 0, 12}, 30);
+
+        assertThat(new BadShare(BadShare.Scale.STEPS, bad, polls, 1, 0.0001, 0.05).hasLasted(8))
+                .isFalse();
+        assertThat(new BadShare(BadShare.Scale.STEPS, bad, retries, 1, 0.0001, 0.05).hasLasted(8))
+                .isTrue();
+    }
+
+    @Test
     void restartsOfAFewSecondsStayQuiet() throws Exception {
         start(50);
         for (int restart = 0; restart < 4; restart++) {
