@@ -2,6 +2,7 @@ package io.gossamer.diagnosis.incident;
 
 import com.google.protobuf.util.Timestamps;
 import io.gossamer.alerting.paging.Paging;
+import io.gossamer.detect.Rules;
 import io.gossamer.diagnosis.cause.Cause;
 import io.gossamer.diagnosis.cause.CauseThresholds;
 import io.gossamer.diagnosis.cause.Phrases;
@@ -42,9 +43,21 @@ record IncidentDescription(
 
     private static final int OTHER_LOSSES_MAX = 3;
 
-    /** Empty while the cause is unclear. */
+    /** For the culprit's own alert. Empty while the cause is unclear, or no loss is established. */
     Optional<CauseSuspect> explained() {
-        return explanation().map(this::withLoss).map(this::withPage);
+        return explanation()
+                .filter(suspect -> !restsOnPendingDelay(suspect))
+                .map(this::withLoss)
+                .map(this::withPage);
+    }
+
+    /** A few slow probes make a target's alert pending, and most such alerts never fire. */
+    private boolean restsOnPendingDelay(CauseSuspect suspect) {
+        List<AlertRecord> losers = mesh.oldestFirst(alert -> alert.getSubject().equals(suspect.getLossSubject()));
+        return !losers.isEmpty()
+                && losers.stream()
+                        .allMatch(alert ->
+                                alert.getRule().equals(Rules.TARGET_LATENCY) && !SymptomAlerts.isFiring(alert));
     }
 
     /** For a {@code root_cause} alert. */

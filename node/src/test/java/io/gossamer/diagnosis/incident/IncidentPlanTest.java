@@ -818,6 +818,27 @@ class IncidentPlanTest {
         assertThat(links.causes()).isEqualTo(fits ? Map.of("shop", "shortage") : Map.of());
     }
 
+    @ParameterizedTest
+    @CsvSource({"target_latency, false, false", "target_latency, true, true", "target_down, false, true"})
+    void aFewSlowProbesGiveNoTitleToTheCulpritsPage(String rule, boolean firing, boolean titled) throws Exception {
+        AlertRecord.Builder target = alert("blog", rule).putLabels("target", "blog");
+        if (!firing) {
+            target.setPhase(AlertPhase.PHASE_PENDING).clearFiringAt();
+        }
+        AlertRecord.Builder disk =
+                alert("disk", "host_disk_full").setSeverity("critical").putLabels("node", "n2");
+        Cause cause = cause("nginx", 1).withShares(Map.of(rule + " blog", 1.0));
+        evaluate(
+                60,
+                twice(cause.with(cause.suspect().toBuilder()
+                        .setMechanism("limit")
+                        .setLoss("blog is in trouble")
+                        .setLossSubject("blog")
+                        .build())));
+        assertThat(links.plan().diagnoses().containsKey(CausePlan.trouble(disk)))
+                .isEqualTo(titled);
+    }
+
     @Test
     void anUnclearIncidentThatWasAboutToResolveTakesItsExplanation() throws Exception {
         AlertRecord.Builder unclear = incident("shop");
