@@ -87,10 +87,6 @@ final class Prober {
         this.detours = new Detours(state, disseminator);
     }
 
-    List<NodeId> subjects() {
-        return bySubject.keySet().stream().sorted().toList();
-    }
-
     /** Follows the ring. A new subject's first probe comes at a random phase, so that a joiner is not met by a volley. */
     void followRing() {
         if (knownRing == state.table.ring().version()) {

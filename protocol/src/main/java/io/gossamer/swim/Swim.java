@@ -382,11 +382,6 @@ public final class Swim implements SwimInputs {
         return state.isCalm() && !state.queue.isPressing() ? Pace.CALM : Pace.STEADY;
     }
 
-    /** Whom this node probes. */
-    public List<NodeId> observedSubjects() {
-        return prober.subjects();
-    }
-
     /** Whose accusations of the member's present incarnation stand here. */
     public List<NodeId> evidence(NodeId member) {
         return state.entry(member)

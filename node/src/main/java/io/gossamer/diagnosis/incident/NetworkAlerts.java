@@ -43,10 +43,6 @@ public final class NetworkAlerts {
         return DEGRADATIONS.contains(alert.getRule());
     }
 
-    static boolean isDelay(AlertRecord alert) {
-        return List.of(Rules.LINK_RTT, Rules.SHARED_RTT, Rules.LATENCY_CHANGE).contains(alert.getRule());
-    }
-
     /** What an alert says of a link, to complete "SUBJECT: …". */
     static String condition(AlertRecord alert) {
         boolean loss = List.of(Rules.LINK_LOSS, Rules.SHARED_LOSS).contains(alert.getRule());

@@ -27,8 +27,4 @@ public record ErrorEstimate(boolean synchronised, boolean ptp, int scale, int mu
     int bits() {
         return (synchronised ? 0x8000 : 0) | (ptp ? 0x4000 : 0) | scale << 8 | multiplier;
     }
-
-    public double errorSeconds() {
-        return multiplier * Math.pow(2, scale - 32);
-    }
 }

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -103,72 +102,11 @@ final class SegmentDetails {
         return attributes;
     }
 
-    /** Finds the rows that have one of the dictionary entries. */
-    BitSet rowsWithAny(BitSet wanted) throws IOException {
-        BitSet rows = new BitSet();
-        int lowest = wanted.nextSetBit(0);
-        int highest = wanted.length() - 1;
-        int nextNew = 0;
-        ByteSource scan = new ByteSource(column);
-        for (int index = 0; lowest >= 0 && scan.hasMore(); index++) {
-            for (int count = scan.varint32(); count > 0; count--) {
-                int code = scan.varint32();
-                int entry = code == 0 ? nextNew++ : code - 1;
-                if (entry >= lowest && entry <= highest && wanted.get(entry)) {
-                    rows.set(index);
-                }
-            }
-            scan.skip(scan.varint32());
-        }
-        return rows;
-    }
-
-    /** Finds the dictionary entries with this key and, unless it is empty, this value. Most are ruled out without being parsed. */
-    BitSet entriesMatching(String key, String value) throws IOException {
-
-        byte[] prefix = KeyValue.newBuilder().setKey(key).build().toByteArray();
-        byte[] asString = Attributes.of(key, value).toByteArray();
-        // In an entry shorter than 128 bytes, the key is followed by the tag and one-byte length of the value, and then
-        // by its type.
-        int typeOffset = prefix.length + 2;
-        BitSet matching = new BitSet();
-        for (int index = 0; index < entries.length; index++) {
-            int length = dictionary[offsetOf(index)];
-            int start = offsetOf(index) + 1;
-            boolean ruledOut = length > typeOffset
-                    && (!sameRange(start, prefix, 0, prefix.length)
-                            || !value.isEmpty()
-                                    && dictionary[start + typeOffset] == EncodedAttribute.STRING_TAG
-                                    && (length < asString.length
-                                            || !sameRange(start, asString, typeOffset, asString.length)));
-            if (!ruledOut && matches(entry(index), key, value)) {
-                matching.set(index);
-            }
-        }
-        return matching;
-    }
-
-    BitSet originsMatching(String key, String value) throws IOException {
-        BitSet matching = new BitSet();
-        for (int index = 0; index < origins.length; index++) {
-            matching.set(
-                    index,
-                    origin(index).resource().getAttributesList().stream()
-                            .anyMatch(attribute -> matches(attribute, key, value)));
-        }
-        return matching;
-    }
-
     private boolean sameRange(int start, byte[] expected, int from, int to) {
         // The last byte settles most comparisons.
         return from == to
                 || dictionary[start + to - 1] == expected[to - 1]
                         && Arrays.equals(dictionary, start + from, start + to, expected, from, to);
-    }
-
-    private static boolean matches(KeyValue attribute, String key, String value) {
-        return attribute.getKey().equals(key)
-                && (value.isEmpty() || value.equals(Attributes.text(attribute.getValue())));
     }
 
     int attributeCount() {
