@@ -20,6 +20,7 @@ final class CallsStatus {
     private String failure = "";
     private float sampledShare = 1;
     private long sampledNanos;
+    private boolean backedOff;
 
     CallsStatus(Installation installation, CallsConfig config) {
         this.installation = installation;
@@ -32,6 +33,7 @@ final class CallsStatus {
         if (report.getWatchedShare() < 1) {
             sampledShare = report.getWatchedShare();
             sampledNanos = nowNanos;
+            backedOff = report.getBackedOff();
         }
     }
 
@@ -56,10 +58,11 @@ final class CallsStatus {
                     ? "not measured: no reports from the helper"
                     : "not measured yet: waiting for the helper";
         }
+        String reason = backedOff
+                ? "this host is short of CPU"
+                : "the traffic exceeds calls.budget (" + config.budget() + " packets a second)";
         return sampledShare < 1 && nowNanos - sampledNanos < ESTIMATE_NANOS
-                ? "estimated from " + Math.max(1, (int) (100 * sampledShare))
-                        + "% of the time, because the traffic exceeds calls.budget (" + config.budget()
-                        + " packets a second)"
+                ? "estimated from " + Math.max(1, (int) (100 * sampledShare)) + "% of the time, because " + reason
                 : "measured from this host's packets";
     }
 

@@ -54,6 +54,13 @@ class CallsStatusTest {
     }
 
     @Test
+    void aHelperThatBacksOffDoesNotBlameItsBudget() {
+        status.add(
+                CallReport.newBuilder().setWatchedShare(0.5f).setBackedOff(true).build(), 0);
+        assertThat(status.line(SECOND)).isEqualTo("estimated from 50% of the time, because this host is short of CPU");
+    }
+
+    @Test
     void aServiceThatTriesToStartTheHelperItselfIsSentToTheUnit() {
         CallsStatus mistaken = status(Installation.SYSTEMD, true);
         mistaken.addSilence(true, Optional.of("cannot open a packet socket"), 0);

@@ -388,9 +388,11 @@ class CallOutcomesIT {
                     .containsExactlyInAnyOrder("127.0.0.2 0 1", "127.0.0.3 1 0");
 
             List<CallReport> busy = clients.run(
-                            "timeout 9 redis-benchmark -t get -P 1 -n 100000000 -q >/dev/null || true")
+                            // The loops leave no core idle.
+                            "for _ in $(seq $(nproc --all)); do timeout 9 nice -n 19 sh -c 'while :; do :; done' & done; "
+                                    + "timeout 9 redis-benchmark -t get -P 1 -n 100000000 -q >/dev/null || true")
                     .reports();
-            assertThat(busy).anyMatch(report -> report.getWatchedShare() < 1);
+            assertThat(busy).anyMatch(report -> report.getWatchedShare() < 1 && report.getBackedOff());
             assertThat(busy).allSatisfy(report -> assertThat(waits(report)).contains("127.0.0.3 1 0"));
         }
     }

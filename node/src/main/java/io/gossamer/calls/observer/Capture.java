@@ -3,11 +3,13 @@ package io.gossamer.calls.observer;
 import io.gossamer.calls.wire.ConnectionTable;
 import io.gossamer.calls.wire.Packet;
 import io.gossamer.calls.wire.WireLimits;
+import io.gossamer.core.os.SpareCpu;
 import io.gossamer.core.os.libc.LibC;
 import io.gossamer.core.os.libc.NativeBlock;
 import io.gossamer.proto.CallReport;
 import io.gossamer.time.Clock;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.function.Consumer;
 
@@ -30,10 +32,16 @@ final class Capture implements AutoCloseable {
     /** A larger change between the two clocks is a step of the wall clock, by which the kernel dates packets. */
     private static final long STEP_MICROS = 50_000;
 
+    /** A host with fewer idle cores in one window is short of CPU, and the next window gets a smaller budget. */
+    private static final double SPARE_CORES_MIN = 1 / 3.0;
+
+    private static final int BACK_OFF_DIVISOR = 5;
+
     private static final short POLLIN = 1;
 
     private final Clock clock;
-    private final long packetsPerWindow;
+    private final long budgetPerWindow;
+    private final SpareCpu spareCpu = new SpareCpu(Path.of("/proc"));
     private final Consumer<RuntimeException> onDefect;
     private final KernelHost host = new KernelHost();
     private final ConnectionTable table = new ConnectionTable(host);
@@ -50,6 +58,7 @@ final class Capture implements AutoCloseable {
 
     private long wallOffsetMicros;
     private long endMicros;
+    private long packetsPerWindow;
     private long spent;
     private long dropped;
     private int connectsLeft;
@@ -65,7 +74,7 @@ final class Capture implements AutoCloseable {
             throws IOException {
         this.clock = clock;
         this.onDefect = onDefect;
-        packetsPerWindow = (long) packetsPerSecond * ReportFiles.WINDOW_MILLIS / 1_000;
+        budgetPerWindow = (long) packetsPerSecond * ReportFiles.WINDOW_MILLIS / 1_000;
         depth = new CaptureDepth(excludedPorts, table.wholePorts());
         calls = new PacketSocket(depth.filter());
         connects = new PacketSocket(SocketFilter.forConnects(excludedPorts));
@@ -88,6 +97,8 @@ final class Capture implements AutoCloseable {
     /** Blocks until the window is over. */
     CallReport.Builder nextWindow() throws IOException {
         long startMicros = endMicros;
+        boolean shortOfCpu = spareCpu.takeCores(clock.monotonicNanos()).orElse(SPARE_CORES_MIN) < SPARE_CORES_MIN;
+        packetsPerWindow = shortOfCpu ? budgetPerWindow / BACK_OFF_DIVISOR : budgetPerWindow;
         spent = 0;
         incomplete = false;
         host.beginWindow();
@@ -119,6 +130,7 @@ final class Capture implements AutoCloseable {
                 .setDurationMillis((int) ((endMicros - startMicros) / 1_000))
                 .setWatchedShare(
                         (float) ((lookedAway ? watchedUntil : endMicros) - watchedFrom) / (endMicros - startMicros))
+                .setBackedOff(lookedAway && shortOfCpu)
                 .setIncomplete(incomplete)
                 .setDroppedPackets(dropped)
                 .addAllHostAddresses(host.addresses());

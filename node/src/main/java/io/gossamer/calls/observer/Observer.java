@@ -1,6 +1,7 @@
 package io.gossamer.calls.observer;
 
 import io.gossamer.core.environment.SystemClock;
+import io.gossamer.core.os.HeapTrimmer;
 import io.gossamer.proto.CallReport;
 import io.gossamer.time.Clock;
 import java.io.IOException;
@@ -91,6 +92,7 @@ public final class Observer {
         try (Capture capture = new Capture(clock, excludedPorts, budget, this::logDefect)) {
             files.clear();
             long startedMillis = clock.wallMillis();
+            HeapTrimmer heap = HeapTrimmer.ofHelper(clock::monotonicNanos);
             for (long sequence = 0; parent == 0 || Files.exists(Path.of("/proc/" + parent)); sequence++) {
                 write(
                         files,
@@ -99,6 +101,7 @@ public final class Observer {
                                 .setStartedMillis(startedMillis)
                                 .setSequence(sequence)
                                 .build());
+                heap.check();
             }
         }
     }

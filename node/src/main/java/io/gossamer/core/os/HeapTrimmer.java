@@ -41,6 +41,27 @@ public final class HeapTrimmer {
         this.restUntilNanos = checkedNanos;
     }
 
+    /** For a helper, whose few live objects are collected so quickly that it need not be quiet. Left alone, garbage would fill its whole heap. */
+    public static HeapTrimmer ofHelper(LongSupplier nanoTime) {
+        Heap small = new Heap() {
+            @Override
+            public long committedBytes() {
+                return Runtime.getRuntime().totalMemory();
+            }
+
+            @Override
+            public long takeAllocatedBytes() {
+                return 0;
+            }
+
+            @Override
+            public void shrink() {
+                System.gc();
+            }
+        };
+        return new HeapTrimmer(small, nanoTime);
+    }
+
     /** Shrinks the heap if it has grown, and little was allocated since the last call. */
     public void check() {
         long now = nanoTime.getAsLong();

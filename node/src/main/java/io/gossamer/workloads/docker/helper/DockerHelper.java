@@ -3,6 +3,7 @@ package io.gossamer.workloads.docker.helper;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonParseException;
+import io.gossamer.core.os.HeapTrimmer;
 import io.gossamer.workloads.model.Fields;
 import java.io.BufferedReader;
 import java.io.FileOutputStream;
@@ -48,6 +49,7 @@ public final class DockerHelper {
     private final Inspector inspector;
     private final LayerSizes sizes;
     private final LogRelay logs;
+    private final HeapTrimmer heap = HeapTrimmer.ofHelper(System::nanoTime);
     /** An empty one only wakes the loop. */
     private final BlockingQueue<Fields> events = new ArrayBlockingQueue<>(256);
 
@@ -138,6 +140,7 @@ public final class DockerHelper {
                 table.save(System.currentTimeMillis());
                 logs.update(table, System.currentTimeMillis());
                 dropStoredLogs();
+                heap.check();
                 applyEvents();
                 inspector.applyLateReplies();
                 sizes.update(table);
