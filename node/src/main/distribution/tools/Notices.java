@@ -107,7 +107,8 @@ public final class Notices {
     private void write(Path file) throws IOException {
         try (PrintWriter out = new PrintWriter(Files.newBufferedWriter(file))) {
             out.print("Gossamer includes these libraries, unmodified. Their licences and notices follow the list.\n");
-            out.print("A package for one platform leaves out other platforms' native code and ICU's locale data.\n");
+            out.print("A package for one platform leaves out other platforms' native code and ICU's locale data,\n");
+            out.print("and has picocli's classes in a newer file format.\n");
             out.print(
                     "Where a library offers a choice of licences, Gossamer uses the one that is not the GPL or LGPL.\n\n");
             libraries.forEach(library -> out.print(library + "\n"));

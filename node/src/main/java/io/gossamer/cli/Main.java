@@ -32,29 +32,13 @@ import picocli.CommandLine.Help.Ansi;
             "Exit codes:"
         })
 public final class Main extends Verb {
-    /** Commands that only call a daemon and are run often, where start-up time matters. */
-    private static final Set<String> QUERIES = Set.of(
-            "status",
-            "members",
-            "nodes",
-            "links",
-            "matrix",
-            "alerts",
-            "diagnose",
-            "services",
-            "traces",
-            "trace",
-            "logs",
-            "targets",
-            "target",
-            "events",
-            "history",
-            "raft");
+    /** These run daemons in this process. */
+    private static final Set<String> DAEMONS = Set.of("agent", "train-agent");
 
     private Main() {}
 
     public static void main(String[] args) {
-        if (args.length > 0 && (QUERIES.contains(args[0]) || args[0].equals("train"))) {
+        if (args.length > 0 && !DAEMONS.contains(args[0])) {
             ClientDefaults.apply();
         }
         // Picocli looks for Groovy, and a class that is nowhere makes the JVM open every jar; and it prepares to read

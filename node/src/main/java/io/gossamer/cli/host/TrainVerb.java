@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import io.gossamer.cli.client.CannedMesh;
 import io.gossamer.cli.client.FilledMessage;
 import io.gossamer.cli.client.StartAdvice;
+import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.NeedsAllVerbs;
 import io.gossamer.cli.command.TopLevel;
 import io.gossamer.cli.command.Verb;
@@ -69,6 +70,17 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
             "raft",
             "events",
             "drain n1 --for 1h",
+            "diagnose",
+            "upcoming",
+            "changes",
+            "programs",
+            "host",
+            "logs",
+            "services",
+            "calls",
+            "traces",
+            "jobs",
+            "target ls",
             "members --no-such-option");
 
     private static final List<Message> REPLIES = List.of(
@@ -103,6 +115,7 @@ public final class TrainVerb extends Verb implements NeedsAllVerbs {
         CommandLine commands = everything.get();
         // First, so that a client sets up Netty, as it does in a real command.
         say(commands, "members", NOBODY);
+        new ConnectionOptions().endpoint(terminal());
         // A command gives this advice only for the loopback address itself.
         terminal().out().println(StartAdvice.or(""));
         try (CannedMesh mesh = new CannedMesh(answers())) {
