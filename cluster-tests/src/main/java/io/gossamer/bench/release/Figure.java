@@ -59,7 +59,8 @@ record Figure(
     }
 
     static Figure ratio(String label, String key, String divisorKey) {
-        return new Figure(label, "×", results -> divide(results, key, divisorKey).map(value -> reading(value, "×")));
+        return new Figure(
+                label, "×", results -> divide(results, key, divisorKey).map(value -> reading(value, "×")));
     }
 
     /** Reads as "22 of 27". Its value is the quotient. */
@@ -91,9 +92,8 @@ record Figure(
         return new Figure(
                 label,
                 "",
-                results -> joined(primitives(results, key)
-                        .map(JsonPrimitive::getAsString)
-                        .toList()));
+                results -> joined(
+                        primitives(results, key).map(JsonPrimitive::getAsString).toList()));
     }
 
     Figure atMost(double limit) {

@@ -13,6 +13,15 @@ public enum Packages {
     DEB("*.deb"),
     RPM("*.rpm");
 
+    /** What a release's script needs from its commit. */
+    private static final String PATHS = "packaging node/src/main/distribution/tools";
+
+    /** The script's other packages and its compression are left out, because they take most of its time. */
+    private static final String COMMANDS = """
+            sed -i '/^pack_tarball$/d; /^pack_rpm$/d; /^ln .*tar.gz/d; s/-Zgzip -z6/-Znone/' packaging/build
+            packaging/build --no-compile
+            mv node/target/packages/*.deb .""";
+
     private final String glob;
 
     Packages(String glob) {
@@ -32,6 +41,25 @@ public enum Packages {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, glob)) {
             return files.iterator().next();
         }
+    }
+
+    /** Packs a release's distribution on first use, with the script of its commit, and keeps it in {@code CI_TOOLS} for as long as the commands stay the same. */
+    public static Path releasedDeb(Path checkout, String commit, Path home) throws IOException {
+        String script = """
+                [ ! -e "$deb" ] || exit 0
+                work=$(mktemp -d "$deb.XXXXXX")
+                trap 'rm -rf "$work"' EXIT
+                mkdir -p "$work/node/target" && cd "$work"
+                git -c safe.directory='*' -C "$checkout" archive %s %s | tar -x
+                cp -a '%s' node/target/gossamer
+                for part in share sbom.cdx.json THIRD-PARTY-NOTICES.txt; do cp -a "$checkout/node/target/gossamer/$part" node/target/gossamer; done
+                %s
+                mv ./*.deb "$deb"
+                """.formatted(commit, PATHS, home, COMMANDS);
+        Path cache = Path.of(System.getenv().getOrDefault("CI_TOOLS", checkout + "/target"), "releases");
+        Path deb = Files.createDirectories(cache).resolve("%s-%08x.deb".formatted(commit, script.hashCode()));
+        SystemdHost.run("env", "checkout=" + checkout, "deb=" + deb, "flock", deb + ".lock", "sh", "-ec", script);
+        return deb;
     }
 
     /** Puts the package into the host's root directory. */

@@ -92,10 +92,7 @@ class ReleaseRunTest {
 
         run(false).measure(parts, false);
 
-        assertThat(readme())
-                .content()
-                .isEqualTo("Before\n" + Headlines.BEGIN
-                        + """
+        assertThat(readme()).content().isEqualTo("Before\n" + Headlines.BEGIN + """
 
                         - Part one took 3 s ([measured with 1.0](docs/reference/figures.md#one)).
                         - Part two took 7 s ([measured with 1.0](docs/reference/figures.md#two)).
@@ -180,8 +177,8 @@ class ReleaseRunTest {
         run(false).measure(parts, false);
         Files.writeString(directory.resolve("piece.sh"), "echo '{\"seconds\":'$1'}'");
         Figure time = Figure.of("Time", "seconds", " s").atMost(5);
-        parts = List.of(Part.of("one", "one", "sh ../piece.sh " + Part.PIECE, 1, time)
-                .inPieces("2", "4"));
+        parts = List.of(
+                Part.of("one", "one", "sh ../piece.sh " + Part.PIECE, 1, time).inPieces("2", "4"));
         List<Part> pieces = Part.splitAll(parts);
 
         run(false).measure(pieces.subList(0, 1), false);
