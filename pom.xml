@@ -47,7 +47,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.5</junit.version>
     <logback.version>1.6.10</logback.version>
-    <mcp.version>2.2.0</mcp.version>
+    <mcp.version>2.2.1</mcp.version>
     <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
     <bouncycastle.version>1.87</bouncycastle.version>
@@ -195,7 +195,7 @@
       <dependency>
         <groupId>io.opentelemetry.proto</groupId>
         <artifactId>opentelemetry-proto</artifactId>
-        <version>1.11.0-alpha</version>
+        <version>1.12.0-alpha</version>
       </dependency>
       <dependency>
         <groupId>io.zipkin.zipkin2</groupId>
