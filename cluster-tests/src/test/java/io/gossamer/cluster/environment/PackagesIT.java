@@ -184,7 +184,7 @@ class PackagesIT {
 
         assertThat(
                         asRoot(
-                                "env -i PATH=/usr/bin:/bin GOSSAMER_JAVA_OPTS=-XX:AOTMode=on /mnt/home/gossamer-*/bin/gossamer agent --help"))
+                                "env -i PATH=/usr/bin:/bin GOSSAMER_JAVA_OPTS=-Xshare:on /mnt/home/gossamer-*/bin/gossamer agent --help"))
                 .contains("Usage: gossamer agent");
     }
 
