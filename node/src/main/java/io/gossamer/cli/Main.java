@@ -1,6 +1,7 @@
 package io.gossamer.cli;
 
 import io.gossamer.cli.client.ClientDefaults;
+import io.gossamer.cli.client.ClientLoop;
 import io.gossamer.cli.command.ConnectionOptions;
 import io.gossamer.cli.command.DurationConverter;
 import io.gossamer.cli.command.NeedsAllVerbs;
@@ -53,6 +54,7 @@ public final class Main extends Verb {
             code = ExitCode.FAILED.code();
         }
         terminal.err().flush();
+        ClientLoop.stop();
         System.exit(code);
     }
 

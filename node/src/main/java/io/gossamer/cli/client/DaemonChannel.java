@@ -15,6 +15,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -116,6 +117,8 @@ final class DaemonChannel extends Channel implements AutoCloseable {
                     .asRuntimeException();
         }
         return NettyChannelBuilder.forAddress(address)
+                .eventLoopGroup(ClientLoop.group())
+                .channelType(NioSocketChannel.class)
                 .userAgent("gossamer-cli")
                 .disableRetry()
                 .maxInboundMessageSize(MESSAGE_BYTES_MAX)
