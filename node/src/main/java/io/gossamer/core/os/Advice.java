@@ -11,10 +11,6 @@ enum Advice {
     RANDOM(1),
     /** Drops the pages from this process; the next access reads the file. */
     DONTNEED(4),
-    /** Since Linux 5.4: reclaims the pages that this process maps, and no other. */
-    PAGEOUT(21),
-    /** Since Linux 5.14: maps all pages. */
-    POPULATE_READ(22),
     /** Since Linux 6.1: moves small pages into large ones, whatever the system's policy for new memory is. */
     COLLAPSE(25);
 

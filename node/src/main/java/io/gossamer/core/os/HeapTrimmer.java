@@ -5,7 +5,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Returns the heap that the start or a burst of work needed, once the daemon is quiet. The serial collector resizes the heap only in a
- * full collection, which a quiet daemon may not need for hours. Not thread-safe.
+ * full collection, and runs none before garbage has filled the largest heap that it may have. So a busy daemon gets one whenever its
+ * heap has doubled. Not thread-safe.
  */
 @NullMarked
 public final class HeapTrimmer {
@@ -13,6 +14,8 @@ public final class HeapTrimmer {
     private static final double QUIET_BYTES_PER_SECOND = 2 << 20;
 
     private static final long GROWTH_BYTES_MIN = 4 << 20;
+
+    private static final long BUSY_BYTES_MIN = 128 << 20;
 
     /** Trimming stops all threads, so it may take only one part in so many of the time. */
     private static final int REST_PER_PAUSE = 2_000;
@@ -26,6 +29,11 @@ public final class HeapTrimmer {
 
         /** Collects all garbage and releases most of the free space. */
         void shrink();
+
+        /** Collects all garbage, and keeps the usual free space. */
+        default void collect() {
+            System.gc();
+        }
     }
 
     private final Heap heap;
@@ -33,6 +41,7 @@ public final class HeapTrimmer {
     private long checkedNanos;
     private long restUntilNanos;
     private long trimmedBytes;
+    private long collectedBytes;
 
     public HeapTrimmer(Heap heap, LongSupplier nanoTime) {
         this.heap = heap;
@@ -56,22 +65,32 @@ public final class HeapTrimmer {
 
             @Override
             public void shrink() {
-                System.gc();
+                collect();
             }
         };
         return new HeapTrimmer(small, nanoTime);
     }
 
-    /** Shrinks the heap if it has grown, and little was allocated since the last call. */
+    /** Shrinks the heap if it has grown and little was allocated since the last call, or else collects it if it has doubled. */
     public void check() {
         long now = nanoTime.getAsLong();
         boolean quiet = heap.takeAllocatedBytes() <= QUIET_BYTES_PER_SECOND * (now - checkedNanos) / 1e9;
+        long bytes = heap.committedBytes();
         checkedNanos = now;
-        trimmedBytes = Math.min(trimmedBytes, heap.committedBytes());
-        if (quiet && now - restUntilNanos >= 0 && heap.committedBytes() >= trimmedBytes + GROWTH_BYTES_MIN) {
+        trimmedBytes = Math.min(trimmedBytes, bytes);
+        collectedBytes = Math.min(collectedBytes, bytes);
+        if (now - restUntilNanos < 0) {
+            return;
+        }
+        if (quiet && bytes >= trimmedBytes + GROWTH_BYTES_MIN) {
             heap.shrink();
             trimmedBytes = heap.committedBytes();
-            restUntilNanos = now + REST_PER_PAUSE * (nanoTime.getAsLong() - now);
+        } else if (bytes >= Math.max(BUSY_BYTES_MIN, 2 * collectedBytes)) {
+            heap.collect();
+        } else {
+            return;
         }
+        collectedBytes = heap.committedBytes();
+        restUntilNanos = now + REST_PER_PAUSE * (nanoTime.getAsLong() - now);
     }
 }

@@ -19,17 +19,25 @@ import java.util.regex.Pattern;
  * @param start address of the first byte
  * @param end address behind the last one
  * @param permissions four letters, for instance {@code r-xp}
+ * @param offset where it begins in its file
  * @param path empty for memory that no file backs
  * @param residentBytes of it in memory and mapped by this process
  * @param ownBytes what exists in this process only: written to, or swapped out since
  * @param sharedBytes what other processes map too
  */
 record Mapping(
-        long start, long end, String permissions, String path, long residentBytes, long ownBytes, long sharedBytes) {
+        long start,
+        long end,
+        String permissions,
+        long offset,
+        String path,
+        long residentBytes,
+        long ownBytes,
+        long sharedBytes) {
     private static final int LARGE_PAGE_BYTES = 2 << 20;
     private static final Set<String> FIGURES = Set.of("Rss", "Shared_Clean", "Anonymous", "Private_Dirty", "Swap");
     private static final Pattern HEAD =
-            Pattern.compile("([0-9a-f]{1,16})-([0-9a-f]{1,16}) (\\S{4}) \\S+ \\S+ \\d+ *(.*)");
+            Pattern.compile("([0-9a-f]{1,16})-([0-9a-f]{1,16}) (\\S{4}) ([0-9a-f]{1,16}) \\S+ \\d+ *(.*)");
     private static final Pattern KILOBYTES = Pattern.compile("(\\w+): +(\\d{1,15}) kB");
 
     /** Lines that it does not know are passed over. */
@@ -53,7 +61,8 @@ record Mapping(
                         Long.parseUnsignedLong(head.group(1), 16),
                         Long.parseUnsignedLong(head.group(2), 16),
                         head.group(3),
-                        head.group(4),
+                        Long.parseUnsignedLong(head.group(4), 16),
+                        head.group(5),
                         0,
                         0,
                         0);
@@ -71,10 +80,10 @@ record Mapping(
         }
         long bytes = Long.parseLong(figure.group(2)) * 1024;
         return switch (figure.group(1)) {
-            case "Rss" -> new Mapping(start, end, permissions, path, bytes, ownBytes, sharedBytes);
-            case "Shared_Clean" -> new Mapping(start, end, permissions, path, residentBytes, ownBytes, bytes);
+            case "Rss" -> new Mapping(start, end, permissions, offset, path, bytes, ownBytes, sharedBytes);
+            case "Shared_Clean" -> new Mapping(start, end, permissions, offset, path, residentBytes, ownBytes, bytes);
             case "Anonymous", "Private_Dirty", "Swap" ->
-                new Mapping(start, end, permissions, path, residentBytes, ownBytes + bytes, sharedBytes);
+                new Mapping(start, end, permissions, offset, path, residentBytes, ownBytes + bytes, sharedBytes);
             default -> this;
         };
     }
@@ -88,9 +97,9 @@ record Mapping(
         return isCode && permissions.startsWith("r-") && ownBytes == 0;
     }
 
-    /** The read-only part of a class archive that no other process uses. */
+    /** The read-only part of a daemon's class archive that no other process uses. The JDK's own archive also serves commands. */
     boolean isUnsharedArchive() {
-        return path.endsWith(".jsa") && isUntouchedFile() && sharedBytes == 0;
+        return path.matches(".*/agent[^/]*\\.jsa") && isUntouchedFile() && sharedBytes == 0;
     }
 
     /** Where the virtual machine keeps compiled methods: nothing else is written to and run, and of a large page's size. */

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -17,6 +19,7 @@ class HeapTrimmerTest implements HeapTrimmer.Heap {
     private long allocated;
     private Duration pause = Duration.ofMillis(10);
     private int shrinks;
+    private int collections;
     private final HeapTrimmer trimmer = new HeapTrimmer(this, () -> nanos);
 
     @Override
@@ -34,6 +37,12 @@ class HeapTrimmerTest implements HeapTrimmer.Heap {
         shrinks++;
         committed = 30 * MIB;
         nanos += pause.toNanos();
+    }
+
+    @Override
+    public void collect() {
+        collections++;
+        committed = 90 * MIB;
     }
 
     private int shrinksAfter(int minutes) {
@@ -55,6 +64,48 @@ class HeapTrimmerTest implements HeapTrimmer.Heap {
     }
 
     @Test
+    void aBusyHeapIsCollectedWheneverItHasDoubled() {
+        allocated = 200 * MIB;
+        for (long megabytes : new long[] {127, 128, 179, 180}) {
+            committed = megabytes * MIB;
+            assertThat(shrinksAfter(2)).isZero();
+            assertThat(collections).isEqualTo(megabytes < 128 ? 0 : megabytes < 180 ? 1 : 2);
+        }
+        allocated = 0;
+        assertThat(shrinksAfter(1)).isEqualTo(1);
+    }
+
+    /** The options are those of the helpers in the start script. */
+    @Test
+    void garbageDoesNotFillAHelpersHeap() throws Exception {
+        assertThat(java(
+                        Helper.class,
+                        "-XX:+UseSerialGC",
+                        "-Xms2m",
+                        "-Xmn1m",
+                        "-Xmx80m",
+                        "-XX:MaxHeapFreeRatio=30",
+                        "-XX:MinHeapFreeRatio=10"))
+                .isEqualToIgnoringNewLines("small true");
+    }
+
+    static final class Helper {
+        public static void main(String[] args) {
+            HeapTrimmer trimmer = HeapTrimmer.ofHelper(() -> 0);
+            byte[][] recent = new byte[1_000][];
+            long largest = 0;
+            for (int i = 0; i < 100_000; i++) {
+                recent[i % recent.length] = new byte[1_000];
+                if (i % recent.length == 0) {
+                    trimmer.check();
+                    largest = Math.max(largest, Runtime.getRuntime().totalMemory());
+                }
+            }
+            System.out.println("small " + (largest < 16 * MIB));
+        }
+    }
+
+    @Test
     void aLongPauseIsNotRepeatedSoon() {
         pause = Duration.ofSeconds(1);
         assertThat(shrinksAfter(1)).isEqualTo(1);
@@ -70,17 +121,15 @@ class HeapTrimmerTest implements HeapTrimmer.Heap {
     }
 
     private static String burst(String collector) throws Exception {
-        Process process = new ProcessBuilder(
-                        System.getProperty("java.home") + "/bin/java",
-                        collector,
-                        "-XX:-ShrinkHeapInSteps",
-                        "-Xms16m",
-                        "-Xmx256m",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Burst.class.getName())
-                .redirectErrorStream(true)
-                .start();
+        return java(Burst.class, collector, "-Xms16m", "-Xmx256m");
+    }
+
+    private static String java(Class<?> main, String... options) throws Exception {
+        List<String> command =
+                new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-XX:-ShrinkHeapInSteps"));
+        command.addAll(List.of(options));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         return new String(process.getInputStream().readAllBytes(), UTF_8);
     }
 

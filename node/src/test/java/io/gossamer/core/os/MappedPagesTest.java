@@ -37,8 +37,15 @@ class MappedPagesTest {
         assertThat(mappings)
                 .containsExactly(
                         new Mapping(
-                                0x801daa000L, 0x8047ad000L, "r--p", "/var/cache/a b/agent.jsa", 35_532L * 1024, 0, 0),
-                        new Mapping(0x7f00aa000L, 0x7f00ab000L, "rw-p", "", 4_096, 4_096, 0));
+                                0x801daa000L,
+                                0x8047ad000L,
+                                "r--p",
+                                0x1dab000,
+                                "/var/cache/a b/agent.jsa",
+                                35_532L * 1024,
+                                0,
+                                0),
+                        new Mapping(0x7f00aa000L, 0x7f00ab000L, "rw-p", 0, "", 4_096, 4_096, 0));
     }
 
     @Test
@@ -51,15 +58,16 @@ class MappedPagesTest {
     @Test
     void onlyACleanArchiveThatNoOtherProcessUsesIsEvicted() {
         assertThat(parse("""
-                1000-2000 r--p 0 fe:00 1 /own.jsa
-                2000-3000 r--p 0 fe:00 2 /shared.jsa
+                1000-2000 r--p 0 fe:00 1 /agent-own.jsa
+                2000-3000 r--p 0 fe:00 2 /agent-shared.jsa
                 Shared_Clean: 4 kB
-                3000-4000 rw-p 0 fe:00 3 /writable.jsa
+                3000-4000 rw-p 0 fe:00 3 /agent-writable.jsa
                 4000-5000 r-xp 0 fe:00 4 /libjvm.so
+                5000-6000 r--p 0 fe:00 5 /classes.jsa
                 """))
                 .filteredOn(Mapping::isUnsharedArchive)
                 .extracting(Mapping::path)
-                .containsExactly("/own.jsa");
+                .containsExactly("/agent-own.jsa");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.gossamer.storage.trace;
 
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -12,8 +11,8 @@ final class RecentContent {
     private static final int BUCKETS = 1 << 15;
     private static final int LOW_BITS = 0xffff;
 
-    /** The low bits of a hash choose its bucket, so an entry holds the low bits of the segment there instead. */
-    private final long[] entries = new long[BUCKETS * WAYS];
+    /** The low bits of a hash choose its bucket, so an entry holds the low bits of the segment there instead. Empty until the first record. */
+    private long[] entries = {};
 
     private int segmentHighBits;
 
@@ -23,7 +22,7 @@ final class RecentContent {
     /** Loads the rows' buckets into the processor's cache. In a loop of their own, the misses overlap. */
     void prefetch(List<Row> rows) {
         long sum = 0;
-        for (int i = 0; i < rows.size(); i++) {
+        for (int i = 0; i < rows.size() && entries.length > 0; i++) {
             int start = bucketStart(rows.get(i).contentHash);
             sum += entries[start] + entries[start + WAYS - 1];
         }
@@ -33,7 +32,7 @@ final class RecentContent {
     /** Returns the newest segment with this content, or {@link LongIntMap#ABSENT}. */
     int get(long hash) {
         int start = bucketStart(hash);
-        for (int i = start; i < start + WAYS; i++) {
+        for (int i = start; i < Math.min(start + WAYS, entries.length); i++) {
             if (((entries[i] ^ hash) & ~LOW_BITS) == 0) {
                 return segmentHighBits | (int) entries[i] & LOW_BITS;
             }
@@ -42,9 +41,9 @@ final class RecentContent {
     }
 
     void put(long hash, int segment) {
-        if ((segment & ~LOW_BITS) != segmentHighBits) {
+        if (entries.length == 0 || (segment & ~LOW_BITS) != segmentHighBits) {
             segmentHighBits = segment & ~LOW_BITS;
-            Arrays.fill(entries, 0);
+            entries = new long[BUCKETS * WAYS];
         }
         int start = bucketStart(hash);
         System.arraycopy(entries, start, entries, start + 1, WAYS - 1);
