@@ -25,6 +25,9 @@ final class Successes {
     /** A drop that stays below this share for a while is a lower rate, and not the beginning of a stop. */
     private static final double PLATEAU_SHARE_MAX = 0.6;
 
+    /** A steady rate that grows by this factor has a peak, such as a storm of retries. It ends at half of that growth. */
+    private static final double PEAK_FACTOR = 3;
+
     private static final double HABIT_MILLIS = 3_600_000;
 
     private double usualPerMilli;
@@ -47,6 +50,7 @@ final class Successes {
     private double owed;
 
     private long catchingUpMillis;
+    private long peakMillis;
     private long endedDropMillis;
     /** Whether the drop is known to be trouble, although its errors are not among this one's. */
     private boolean troubled;
@@ -87,8 +91,12 @@ final class Successes {
                 || (dropMillis > 0
                         ? lostShare() >= LOST_SHARE_MIN * 2 / 3
                         : lostShare() >= LOST_SHARE_MIN && expected - recent >= SURPRISE * Math.sqrt(variance));
-        boolean surge = owed > 0 && recent - expected >= SURPRISE * Math.sqrt(variance);
-        catchingUpMillis = surge ? CallLimits.TOGETHER_MILLIS : Math.max(0, catchingUpMillis - millis);
+        boolean high = recent - expected >= SURPRISE * Math.sqrt(variance);
+        boolean surge = high && owed > 0;
+        peakMillis = recent >= (1 + PEAK_FACTOR) / 2 * expected ? peakMillis + millis : 0;
+        boolean peak =
+                high && recent >= PEAK_FACTOR * expected && peakMillis < CallLimits.QUIET_ADOPTION_MILLIS && isSteady();
+        catchingUpMillis = surge || peak ? CallLimits.TOGETHER_MILLIS : Math.max(0, catchingUpMillis - millis);
         owed = Math.max(
                 0, owed * Math.exp(-millis / HABIT_MILLIS) + (surge || areLost() ? usualPerMilli * millis - count : 0));
         shallowMillis = low && lostShare() < PLATEAU_SHARE_MAX ? shallowMillis + millis : 0;
@@ -112,6 +120,12 @@ final class Successes {
         displaced |= dropMillis <= CallLimits.TOGETHER_MILLIS && errorsAgeMillis >= -CallLimits.TOGETHER_MILLIS / 3;
         displaced |= errors && hasVanishedWithErrors();
         displaced &= !hasOutlastedErrors();
+    }
+
+    private boolean isSteady() {
+        return learnedMillis >= CallLimits.ESTABLISHED_MILLIS
+                && usualPerSecond() >= CallLimits.STEADY_PER_SECOND
+                && ordinaryLostShare < CallLimits.STOPPED_SHARE;
     }
 
     /** Errors that ceased while the drop went on were not its reason, and later ones did not begin with it. */
@@ -142,7 +156,7 @@ final class Successes {
         return unconfirmedMillis <= 0;
     }
 
-    /** Leaves out the draining of a backlog. */
+    /** Leaves out the draining of a backlog and the first minutes of a peak, whose end would otherwise be a drop. */
     void learn(double count, long millis) {
         if (catchingUpMillis > 0) {
             return;
