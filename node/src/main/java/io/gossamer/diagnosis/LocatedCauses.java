@@ -127,7 +127,7 @@ public final class LocatedCauses {
         Entity culprit = described.culprit();
         long sinceMillis = reason.sinceMillis();
         boolean later = sinceMillis - inquiry.onsetMillis() > CauseThresholds.AFTERMATH_MILLIS;
-        long onsetMillis = later && reason.is(Mechanism.STOPPED)
+        long onsetMillis = later && reason.is(Mechanism.STOPPED, Mechanism.FROZEN)
                 ? sinceMillis
                 : Math.max(
                         inquiry.onsetMillis(),

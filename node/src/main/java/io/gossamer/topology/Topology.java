@@ -65,12 +65,20 @@ public final class Topology {
         }
     }
 
-    /** A host's package or file of settings does not belong to a container, even if that runs the same server. */
+    /**
+     * A host's package or file of settings does not belong to a container, even if that runs the same server. Nor does a workload's change
+     * belong to its namesake in another namespace.
+     */
     private List<Entity> subjectsOf(Observation seen) {
         Entity named = seen.entity();
         boolean ofHost = seen.is(Observation.Kind.CHANGED) && named.is(Entity.Kind.INSTANCE) && !isContainer(named);
+        Optional<String> namespace = seen.pointsAt()
+                .filter(workload -> seen.is(Observation.Kind.CHANGED) && workload.isService())
+                .map(workload -> WorkloadName.namespaceOf(workload.name()));
         return resolve(named).stream()
                 .filter(entity -> !ofHost || !isContainer(entity))
+                .filter(entity -> !WorkloadName.hasNamespace(entity.name())
+                        || namespace.stream().allMatch(WorkloadName.namespaceOf(entity.name())::equals))
                 .toList();
     }
 

@@ -7,6 +7,7 @@ import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Observation;
 import io.gossamer.topology.Source;
+import io.gossamer.topology.WorkloadName;
 import java.util.List;
 
 /** Observes deploys, upgraded packages and changed settings. A restart is often an effect, so it is no change. Sockets show it, unless only the workers are new. */
@@ -27,10 +28,14 @@ public record ChangeSource(List<Change> changes) implements Source {
                         .measuring(ofWorkers ? 2 : 1, 0)
                         .quoting(change.getSummary());
                 String[] file = change.getSummary().split(" changed on ", 2);
-                facts.add(
-                        file.length == 2 && file[0].startsWith("/")
-                                ? seen.pointingAt(Entity.endpoint(change.getHost(), file[0], 0))
-                                : seen);
+                if (change.containsLabels("workload") && change.containsLabels("namespace")) {
+                    facts.add(seen.pointingAt(Entity.service(WorkloadName.label(
+                            change.getLabelsOrThrow("namespace"), change.getLabelsOrThrow("workload")))));
+                } else if (file.length == 2 && file[0].startsWith("/")) {
+                    facts.add(seen.pointingAt(Entity.endpoint(change.getHost(), file[0], 0)));
+                } else {
+                    facts.add(seen);
+                }
             }
         }
     }
