@@ -38,6 +38,8 @@ class OutageReplayTest {
             Map.entry("eta eta-16", 61),
             Map.entry("eta eta-21", 33),
             Map.entry("forge-1 forge-01", 48),
+            Map.entry("invoices-1 invoices-01", 49),
+            Map.entry("invoices-2 invoices-04", 56),
             Map.entry("keycloak-2 blocked-back-end", 26),
             Map.entry("registry-1 registry-01", 26),
             Map.entry("registry-3 registry-12", 59),
