@@ -6,6 +6,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.gossamer.cluster.Await;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +109,16 @@ class CallsHelperIT {
                         .equals(helper));
         awaitStatus("calls", "estimated from");
         assertThat(String.valueOf(get("status").get("problems"))).doesNotContain("Calls");
+
+        List<String> loops = new ArrayList<>();
+        for (int core = Integer.parseInt(host.run("nproc --all")); core > 0; core--) {
+            loops.add(host.start(0, "chrt --idle 0 sh -c 'while :; do :; done'"));
+        }
+        loops.add(host.start(6380, "redis-cli -p 6380 -r 30000 -i 0.002 ping"));
+        awaitStatus("calls", "because this host is short of CPU");
+        for (String loop : loops) {
+            host.stop(loop);
+        }
 
         host.run("kill -9 " + agent);
         Await.until(
