@@ -91,7 +91,7 @@ import java.util.TreeSet;
 public final class Bench {
     /** Of all measurements; each one's comment says which it takes. */
     private static final Set<String> OPTIONS = new TreeSet<>(List.of(
-            ("against blocked bridge connections crashes cut faults file gap grid how invariants kills limit loops loss"
+            ("against aged blocked bridge connections crashes cut faults file gap grid how invariants kills limit loops loss"
                             + " millis minutes mute n only order percent plan rate rounds run-limit seconds seed seed0 seeds settle shrink"
                             + " streams trials updates well without")
                     .split(" ")));

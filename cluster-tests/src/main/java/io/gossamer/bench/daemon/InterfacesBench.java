@@ -32,7 +32,7 @@ public final class InterfacesBench {
     private static final List<String> COMMANDS = Stream.concat(
                     Stream.of("""
                             status alerts diagnose upcoming changes programs host logs services targets jobs nodes receivers calls \
-                            metrics traces rules databases queries workloads links matrix analyze bandwidth incidents timeline \
+                            metrics traces rules databases queries workloads links matrix bandwidth incidents timeline \
                             availability storage events raft security audit""".split(" ", -1)),
                     Stream.of(
                             "programs --since 12h",

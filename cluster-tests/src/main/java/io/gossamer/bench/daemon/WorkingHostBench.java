@@ -17,16 +17,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * {@code working-host [--minutes M] [--aged A] [--against FILE.deb]}: three systemd hosts serve the tutorial's site. One gets this build's
- * package, one that of 0.7, and one Debian's Netdata. All their processes are measured for the first M minutes (10), and for as long again
- * from minute A (60). The query commands are timed after each period.
+ * {@code working-host [--minutes M] [--aged A] [--against FILE.deb]}: four systemd hosts serve a small site. One gets Debian's Netdata, one
+ * the package of 0.7, and two this build's, of which one connects its database. All their processes are measured for the first M minutes
+ * (10), and for as long again from minute A (60). The query commands are timed after each period.
  */
 @NullMarked
 public final class WorkingHostBench {
     private static final Duration SAMPLE = Duration.ofSeconds(5);
     private static final int RUNS = 5;
     private static final String INSTALL = "DEBIAN_FRONTEND=noninteractive apt-get install -y ";
-    private static final String SERVERS = "--no-install-recommends nginx php-fpm php-redis redis-server";
+    private static final String SERVERS = "--no-install-recommends nginx php-fpm php-redis redis-server postgresql";
+
+    private static final String DATABASE = "postgresql://shop:shop@127.0.0.1/shop";
 
     private static final List<String> COMMANDS = List.of(
             "status", "nodes", "alerts", "host", "programs", "services", "calls", "changes", "logs", "diagnose");
@@ -49,10 +51,25 @@ public final class WorkingHostBench {
                 }
             }
             END
-            systemctl restart redis-server php8.2-fpm nginx
+            printf '[Service]\\nType=oneshot\\nExecStart=du -s /var/www\\n' >/etc/systemd/system/tidy.service
+            printf '[Timer]\\nOnCalendar=*:0/5\\n' >/etc/systemd/system/tidy.timer
+            systemctl restart redis-server php8.2-fpm nginx postgresql tidy.timer
+            cd /; runuser -u postgres -- psql -c "CREATE ROLE shop LOGIN PASSWORD 'shop'" -c 'CREATE DATABASE shop OWNER shop'
+            pgbench -q -i -s 4 %1$s
+            systemd-run --unit orders pgbench -R 1 -T 99000 %1$s
             curl -fsS http://127.0.0.1:8080/
             systemd-run --unit visitors curl -s --rate 5/s 'http://127.0.0.1:8080/?[1-99000]'
-            """;
+            """.formatted(DATABASE);
+
+    /** Prints the CPU nanoseconds of the daemon's session, and those of the whole server, while 32 clients keep it busy. */
+    private static final String BUSY_DATABASE = """
+            session=$(pgrep -f '^postgres: .* gossamer postgres ')
+            own() { cut -d ' ' -f 1 /proc/$session/schedstat; }
+            all() { awk '$1 == "usage_usec" {print $2 "000"}' /sys/fs/cgroup/unified/system.slice/system-postgresql.slice/cpu.stat; }
+            own=$(own) all=$(all)
+            pgbench -S -c 32 -T 60 %s >/dev/null 2>&1
+            echo $(($(own) - own)) $(($(all) - all))
+            """.formatted(DATABASE);
 
     private final Figures figures = new Figures("working-host");
     private final Map<String, UnitUsage> usage = new LinkedHashMap<>();
@@ -73,17 +90,21 @@ public final class WorkingHostBench {
         Duration age = Duration.ofMinutes(call.number("aged", 60));
         Path work = Files.createTempDirectory("gossamer-working-host");
         try (SystemdHost current = SystemdHost.create(checkout, work.resolve("current"));
+                SystemdHost connected = SystemdHost.create(checkout, work.resolve("connected"));
                 SystemdHost released = SystemdHost.create(checkout, work.resolve("released"));
                 SystemdHost netdata = SystemdHost.create(checkout, work.resolve("netdata"))) {
             netdata.download(INSTALL + "netdata");
-            for (SystemdHost host : List.of(current, released, netdata)) {
+            for (SystemdHost host : List.of(current, connected, released, netdata)) {
                 serveSite(host);
             }
             WorkingHostBench bench = new WorkingHostBench();
             bench.install(current, currentDeb);
+            bench.install(connected, currentDeb);
             bench.install(released, releasedDeb);
             netdata.sh(INSTALL + "netdata; systemctl is-active netdata");
             bench.usage.put("netdata", new UnitUsage(netdata, "netdata.service"));
+            bench.start(connected);
+            asUser(connected, "gossamer status --wait || true; gossamer databases connect --yes");
             bench.start(released);
             bench.start(current);
             long beganNanos = System.nanoTime();
@@ -97,6 +118,7 @@ public final class WorkingHostBench {
                 bench.measure("aged", period);
                 bench.timeCommands("aged", current, released);
             }
+            bench.loadDatabase(connected);
             return bench.figures.end();
         }
     }
@@ -150,6 +172,16 @@ public final class WorkingHostBench {
                 ours.megabytes().getAverage() / theirs.megabytes().getAverage(),
                 0.6);
         figures.atMost(period + "_cpu_ratio", ours.corePercent() / theirs.corePercent(), 0.5);
+        UnitUsage.Period connected = Objects.requireNonNull(used.get("connected"));
+        figures.put(
+                period + "_database_added_mb",
+                connected.megabytes().getAverage() - ours.megabytes().getAverage());
+        figures.put(period + "_database_added_core_percent", connected.corePercent() - ours.corePercent());
+    }
+
+    private void loadDatabase(SystemdHost host) throws IOException {
+        String[] nanos = host.sh(BUSY_DATABASE).split(" ", -1);
+        figures.atMost("busy_database_percent", 100 * Double.parseDouble(nanos[0]) / Double.parseDouble(nanos[1]), 1);
     }
 
     private void timeCommands(String period, SystemdHost current, SystemdHost released) throws IOException {

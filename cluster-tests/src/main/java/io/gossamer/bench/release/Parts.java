@@ -40,6 +40,7 @@ final class Parts {
                 traces().dependingOn(Sources.FEATURES),
                 metrics().dependingOn(Sources.FEATURES),
                 rules().dependingOn(Sources.PRODUCT),
+                workingHost().dependingOn(Sources.PRODUCT),
                 footprint().dependingOn(Sources.PRODUCT),
                 hostWatch().dependingOn(Sources.PRODUCT),
                 hostLogs().dependingOn(Sources.FEATURES),
@@ -234,6 +235,48 @@ final class Parts {
                 2,
                 figure("CPU use of 1,000 rules", "cores", CORES),
                 share("Rules that were evaluated without an error", "healthy", "rules"));
+    }
+
+    private static Part workingHost() {
+        Figure memory = figure("Memory after an hour", "aged_current_mb", MEGABYTES);
+        Figure cpu = figure("Share of a core after an hour", "aged_current_core_percent", PERCENT);
+        Figure peerMemory = figure("Netdata's memory", "aged_netdata_mb", MEGABYTES);
+        Figure peerCpu = figure("Netdata's share of a core", "aged_netdata_core_percent", PERCENT);
+        return Part.of(
+                        "working-host",
+                        "A working host",
+                        BENCH + "working-host",
+                        80,
+                        figure("Memory in the first ten minutes", "new_current_mb", MEGABYTES),
+                        ratio("The same, relative to " + PREVIOUS, "new_current_mb", "new_released_mb"),
+                        figure("Most memory in the first ten minutes", "new_current_peak_mb", MEGABYTES),
+                        figure("Share of a core in the first ten minutes", "new_current_core_percent", PERCENT),
+                        ratio(
+                                "The same, relative to " + PREVIOUS,
+                                "new_current_core_percent",
+                                "new_released_core_percent"),
+                        memory,
+                        ratio("The same, relative to " + PREVIOUS, "aged_current_mb", "aged_released_mb")
+                                .atMost(0.6),
+                        cpu,
+                        ratio(
+                                        "The same, relative to " + PREVIOUS,
+                                        "aged_current_core_percent",
+                                        "aged_released_core_percent")
+                                .atMost(0.5),
+                        peerMemory,
+                        peerCpu,
+                        figure("Time of `gossamer status`", "aged_current_status_seconds", SECONDS),
+                        figure("Time of ten commands, relative to " + PREVIOUS, "aged_command_ratio", COUNT)
+                                .atMost(0.33),
+                        figure("Disk space of the program", "aged_current_program_disk_mb", MEGABYTES),
+                        figure("Memory that a connected database adds", "aged_database_added_mb", MEGABYTES),
+                        figure("Share of a core that it adds", "aged_database_added_core_percent", PERCENT),
+                        figure("Share of a busy database's CPU time that it takes", "busy_database_percent", PERCENT))
+                .inReadme(
+                        "On a host with a small site, all processes together took %s and %s of a core, and Debian's Netdata %s and %s",
+                        memory, cpu, peerMemory, peerCpu)
+                .needing(Part.ROOT, "runc", "debootstrap");
     }
 
     private static Part footprint() {
