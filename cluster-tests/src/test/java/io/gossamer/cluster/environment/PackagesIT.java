@@ -140,8 +140,8 @@ class PackagesIT {
         assertThat(asUser(script).lines())
                 .as("both come from an archive, and no cache was made to write one")
                 .containsExactly(
-                        "gossamer.proto.MembersRequest source: shared objects file",
-                        "gossamer.config.ConfigLoader source: shared objects file",
+                        "gossamer.proto.MembersRequest source: shared objects file (top)",
+                        "gossamer.config.ConfigLoader source: shared objects file (top)",
                         "loaded",
                         "loaded.0");
     }
