@@ -40,6 +40,7 @@ class OutageReplayTest {
             Map.entry("forge-1 forge-01", 48),
             Map.entry("invoices-1 invoices-01", 49),
             Map.entry("invoices-2 invoices-04", 56),
+            Map.entry("invoices-2 invoices-12", 49),
             Map.entry("keycloak-2 blocked-back-end", 26),
             Map.entry("registry-1 registry-01", 26),
             Map.entry("registry-3 registry-12", 59),
