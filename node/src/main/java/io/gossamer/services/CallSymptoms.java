@@ -214,7 +214,8 @@ final class CallSymptoms {
                         .setLostCalls(loss)
                         .build(),
                 counts.onsetUnixMillis(),
-                counts.ripe() && (entry || unixMillis - counts.onsetUnixMillis() >= WARNING_MILLIS / (outside ? 2 : 1)),
+                (counts.ripe() || hasLostNearlyAll(pair))
+                        && (entry || unixMillis - counts.onsetUnixMillis() >= WARNING_MILLIS / (outside ? 2 : 1)),
                 counts.overLimit(),
                 counts.share(),
                 counts.certainShare(),
@@ -233,6 +234,11 @@ final class CallSymptoms {
                                 part.bad() == 0 ? "its" + calls + " are well" : loss,
                                 List.of()))
                         .toList());
+    }
+
+    /** A client that is held up makes few calls, and so few bad ones. Its missing successes are the proof, which takes about 23 s. */
+    private static boolean hasLostNearlyAll(CallPair pair) {
+        return pair.usualPerSecond() >= CallLimits.STEADY_PER_SECOND && pair.lostShare() >= CallLimits.NEARLY_ALL;
     }
 
     /** Takes out the successes from before the trouble, which a recent rate still holds. */

@@ -6,6 +6,7 @@ import static io.gossamer.proto.CallFailures.Kind.ERROR;
 import static io.gossamer.proto.CallFailures.Kind.HANDSHAKE;
 import static io.gossamer.proto.CallFailures.Kind.REFUSED;
 import static io.gossamer.proto.CallFailures.Kind.REJECTED;
+import static io.gossamer.proto.CallFailures.Kind.UNREACHABLE;
 import static io.gossamer.services.CalledSystem.HOST;
 import static io.gossamer.services.CalledSystem.OUTSIDE;
 import static io.gossamer.services.CalledSystem.SHARED_USER;
@@ -124,6 +125,18 @@ class CallSymptomsTest {
                 30,
                 true,
                 "\\d+% of calls from worker to db fail: it refuses the connections of worker");
+    }
+
+    @Test
+    void aQuietClientThatIsHeldUpPagesWithFewFailures() throws Exception {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            CalledSystem system = after(
+                            seed,
+                            healthy ->
+                                    healthy.pair("worker", "db").calls(0.75, 2).open(1, 0))
+                    .run(30, blocked -> blocked.pair("worker", "db").fails(UNREACHABLE, 0.15));
+            assertThat(system.ripe()).as("seed %d", seed).hasSize(1);
+        }
     }
 
     @Test
@@ -1326,6 +1339,7 @@ class CallSymptomsTest {
     }
 
     @ParameterizedTest
+    @Tag("soak")
     @ValueSource(booleans = {false, true})
     void slowCallsBecomeUsualAfterADayUnlessTheyHavePaged(boolean paged) throws ConfigException {
         CalledSystem system = after(0, QUERIES);

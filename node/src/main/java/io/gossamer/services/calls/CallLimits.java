@@ -52,6 +52,9 @@ public final class CallLimits {
     /** Calls have stopped when this share of them is missing. */
     public static final double STOPPED_SHARE = 0.75;
 
+    /** Clients that lose this share of their successes may retry at any pace. */
+    public static final double NEARLY_ALL = 0.9;
+
     /** A worker may take this long to restart. */
     public static final long RESTART_MILLIS = 40_000;
 

@@ -19,9 +19,6 @@ final class Successes {
     /** One error may cost all calls of a transaction, but is not taken to cost more than this. */
     private static final double CALLS_PER_ERROR_MAX = 10;
 
-    /** Clients that lose this share may retry at any pace. */
-    private static final double NEARLY_ALL = 0.9;
-
     /** A drop that stays below this share for a while is a lower rate, and not the beginning of a stop. */
     private static final double PLATEAU_SHARE_MAX = 0.6;
 
@@ -132,7 +129,7 @@ final class Successes {
     private boolean hasOutlastedErrors() {
         double missed = watchedShare * lostShare() * usualPerMilli * Math.min(dropMillis, withoutErrorsMillis);
         return withoutErrorsMillis >= CallLimits.TOGETHER_MILLIS
-                && lostShare() < NEARLY_ALL
+                && lostShare() < CallLimits.NEARLY_ALL
                 && missed >= EXPECTED_MIN * CALLS_PER_ERROR_MAX;
     }
 
@@ -221,7 +218,7 @@ final class Successes {
         return areLost()
                 && displaced
                 && errorsPerSecond > 0
-                && (lostShare() >= NEARLY_ALL
+                && (lostShare() >= CallLimits.NEARLY_ALL
                         || (errorsPerSecond >= missing / CALLS_PER_ERROR_MAX && errorsPerSecond <= 4 * missing));
     }
 }
