@@ -24,7 +24,7 @@ class LoginIT extends ClusterTest {
                         "n1", List.of(), Map.of("network.secret", Secrets.generate(), "api.authentication", "true"))
                 .start();
         Path credential = node.dataDir().resolve("security/credential");
-        Await.until("the local credential", 180, () -> Files.exists(credential));
+        Await.until("the start", 180, () -> node.logText().contains("Started node") && Files.exists(credential));
         try (Browser browser = new Browser(node.port(4))) {
             browser.visit("http://127.0.0.1:" + node.port(4) + "/");
             browser.awaitText("dialog.login", "Continue with HTTPS");

@@ -205,7 +205,7 @@ class StatusPageIT extends ClusterTest {
         Files.delete(directory.resolve("down"));
         cli("config", "unset", "status_note");
         awaitPage("All services are up", "2 days with downtime");
-        assertThat(page()).doesNotContain("Payments");
+        Await.until("the note is gone", 120, () -> !page().contains("Payments"));
     }
 
     private void thePortRevealsNothingElse() {

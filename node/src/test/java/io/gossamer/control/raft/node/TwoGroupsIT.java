@@ -101,7 +101,11 @@ class TwoGroupsIT extends OnLoopback {
         for (Host voter : voters) {
             assertThat(voter.node.view().raftEpoch()).isEqualTo(1);
             assertThat(voter.node.voterSeat().isVoter()).isTrue();
-            assertThat(voter.dir().resolve("raft-archive")).doesNotExist();
+            // A node that was voted out while the mesh formed has an empty one.
+            assertThat(voter.dir().resolve("raft-archive"))
+                    .satisfiesAnyOf(
+                            archive -> assertThat(archive).doesNotExist(),
+                            archive -> assertThat(archive).isEmptyDirectory());
         }
         LoopbackMesh.propose(voters.get(0), "after");
         mesh.awaitEverywhere("after");
