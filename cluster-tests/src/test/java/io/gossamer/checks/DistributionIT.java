@@ -182,6 +182,7 @@ class DistributionIT {
     }
 
     @Test
+    @Tag("soak")
     void aDaemonWithoutAnArchiveLeavesNothingBehindToWriteOne() throws Exception {
         Path cache = directory.resolve("cache");
         try (DaemonProcess daemon =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds one faulty class with the parent POM's settings. */
-@Tag("extended")
+@Tag("soak")
 class StaticChecksIT {
     @TempDir
     Path project;

@@ -33,6 +33,7 @@ class TrimmedLibrariesIT {
     private static final Path LIB = TREE.resolve("node/target/gossamer/lib");
 
     @Test
+    @Tag("soak")
     void hostNamesConvertAlikeWithoutIcusLocaleData(@TempDir Path lib) throws Throwable {
         String jar = jars("agent.path").stream()
                 .filter(name -> name.startsWith("icu4j"))

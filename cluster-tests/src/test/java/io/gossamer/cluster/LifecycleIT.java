@@ -96,6 +96,7 @@ class LifecycleIT extends ClusterTest {
     }
 
     @Test
+    @Tag("soak")
     void aNodeThatLeavesIsGoneForGoodAndRaisesNothing() throws Exception {
         threeNodes();
         n3.api().leave(LeaveRequest.getDefaultInstance());
@@ -159,7 +160,7 @@ class LifecycleIT extends ClusterTest {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("soak")
     void aForgottenNodeResolvesItsAlert() throws Exception {
         threeNodes();
         n3.kill();

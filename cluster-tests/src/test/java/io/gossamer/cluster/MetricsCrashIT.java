@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A daemon is killed while two senders write to it. */
+@Tag("soak")
 class MetricsCrashIT extends ClusterTest {
     private static final int SERIES = 3_000;
 

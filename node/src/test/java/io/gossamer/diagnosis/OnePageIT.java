@@ -150,6 +150,7 @@ class OnePageIT {
 
     /** Every request exceeds the configured latency from the start, so there is no baseline that could tell where the time is added. */
     @Test
+    @Tag("soak")
     void anUnclearCauseIsOneNotification(@TempDir Path directory) throws Exception {
         HttpServer webhook = webhook();
         try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", settings(webhook))) {
@@ -175,6 +176,7 @@ class OnePageIT {
     }
 
     @Test
+    @Tag("soak")
     void anOutageOlderThanTheMeshIsNamed(@TempDir Path directory) throws Exception {
         HttpServer webhook = webhook();
         try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", settings(webhook))) {
@@ -194,6 +196,7 @@ class OnePageIT {
 
     /** The delay is found only by comparison, with a time in which another service was alerting throughout. */
     @Test
+    @Tag("soak")
     void aChronicAlertDoesNotTakeTheBaselineFromOtherServices(@TempDir Path directory) throws Exception {
         HttpServer webhook = webhook();
         try (EmbeddedNode node = EmbeddedNode.start(directory, "n1", settings(webhook))) {

@@ -58,6 +58,7 @@ class InfluxTest {
     }
 
     @Test
+    @Tag("soak")
     void theHalvesOfALargeMeshMeetAgainAndWhoDiesMeanwhileIsFoundAsSoonAsEver() {
         SimMesh mesh = SimMesh.of(80, 3);
         mesh.partition(mesh.nodes.subList(0, 40));

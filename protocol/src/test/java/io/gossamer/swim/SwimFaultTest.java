@@ -21,6 +21,7 @@ class SwimFaultTest {
     private static final long MILLI = SimMesh.MILLI;
 
     @ParameterizedTest
+    @Tag("soak")
     @ValueSource(longs = {1, 2})
     void noHealthyNodeIsAccusedToDeathUnderTwentyPercentLoss(long seed) {
         SimMesh mesh = SimMesh.of(20, seed);
@@ -131,6 +132,7 @@ class SwimFaultTest {
 
     /** Each subject's observers of the other site miss it all the time; it lives, and the third site knows. */
     @ParameterizedTest
+    @Tag("soak")
     @ValueSource(longs = {1, 2, 3})
     void twoSitesThatReachEachOtherByAThirdAloneDoNotTakeEachOtherForGone(long seed) {
         SimMesh mesh = SimMesh.of(23, seed);

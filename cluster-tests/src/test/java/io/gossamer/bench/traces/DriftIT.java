@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Guards the costs that a busy machine does not change. The daemon runs without the optimising compiler, whose escape analysis would make
  * allocations depend on timing, and without a class archive.
  */
-@Tag("extended")
+@Tag("soak")
 final class DriftIT {
     /** Each count as it was last recorded, and by how many percent it may exceed that. */
     private enum Count {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Upgrades a mesh of the previous release one node at a time. What the release stored must read the same at every step, and after a rollback. */
 @NullMarked
-@Tag("extended")
+@Tag("soak")
 class MixedMeshIT extends ReleaseUpgradeBase {
 
     /** Three nodes then hold more than the 50,000 spans above which statistics come from the stored summaries. */

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The previous release plays an older one by reporting its version, so that no second release has to be built. */
 @NullMarked
-@Tag("extended")
+@Tag("soak")
 class OldReleaseRefusedIT extends ClusterTest {
     private static final String WAYS_OUT = "upgrade every node to 0.7 first, or stop the whole mesh";
     private static final Map<String, String> SECRET = Map.of("network.secret", "the secret of a mesh that is too old");

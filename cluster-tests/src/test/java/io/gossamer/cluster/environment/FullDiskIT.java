@@ -40,6 +40,7 @@ class FullDiskIT extends ClusterTest {
 
     /** Full to the last byte; and with a little left, enough for the key and too little for the history. */
     @ParameterizedTest
+    @Tag("soak")
     @ValueSource(ints = {0, 100_000})
     void aDiskThatIsFullAtTheStartIsSaidInOneLine(int bytesLeft) throws Exception {
         DaemonProcess daemon = mesh.add("n1", List.of(), SETTINGS);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Faults of the measuring host, its resolver and its routers must not be blamed on what is measured. All in namespaces of the test's own. */
 @NeedsRoot
-@Tag("extended")
+@Tag("soak")
 class MeasurementFaultsIT {
     private static final String DNS = """
         echo 'hosts: files dns' >/mnt/nsswitch.conf
@@ -181,7 +181,6 @@ class MeasurementFaultsIT {
     }
 
     @Test
-    @Tag("soak")
     void deadNeighboursCostOtherTargetsNoEcho() throws Exception {
         try (Sandbox host = Sandbox.withOwnNetwork(EMPTY_SUBNET + "sysctl -qw net.ipv4.ping_group_range='0 0'")) {
             agent(host, "n1", "", "");
@@ -227,7 +226,6 @@ class MeasurementFaultsIT {
     }
 
     @Test
-    @Tag("soak")
     void stockRoutersAreNotBlamedForLossBehindThem() throws Exception {
         Cli.need("nft");
         try (Sandbox host = Sandbox.withOwnNetwork(ROUTERS)) {
@@ -245,7 +243,6 @@ class MeasurementFaultsIT {
     }
 
     @Test
-    @Tag("soak")
     void availabilityCountsAFrozenMemberButNotTheViewOfAnUnpluggedOne() throws Exception {
         try (Sandbox host = Sandbox.withOwnNetwork(ROUTERS)) {
             agent(host, "n1", "", "--set network.advertise=10.66.1.1");

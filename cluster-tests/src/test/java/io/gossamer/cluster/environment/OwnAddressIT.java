@@ -83,6 +83,7 @@ class OwnAddressIT {
 
     /** The mesh knows the first node by a second address, which is neither on its default route nor on its route to the peer. */
     @Test
+    @Tag("soak")
     void aWorkingMeshKeepsItsAddressesThroughAnUpgradeAndNewInterfaces() throws Exception {
 
         try (VirtualNetwork network = new VirtualNetwork("10.88.0.")) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The installation without root and the tour work as written, from each kind of download. */
 @NeedsRoot
-@Tag("extended")
+@Tag("soak")
 class QuickStartIT {
     @Test
     void fromThePlatformsTarball() throws Exception {
@@ -26,7 +26,6 @@ class QuickStartIT {
 
     /** Builds the last commit offline, with a copy of the local Maven repository. The hosts share the clone, to build it only once. */
     @Test
-    @Tag("soak")
     void fromAGitUrl(@TempDir Path clone) throws Exception {
         String repository = System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository");
         String setup = """

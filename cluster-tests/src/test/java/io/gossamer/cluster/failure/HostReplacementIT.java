@@ -87,6 +87,7 @@ class HostReplacementIT extends ClusterTest {
     }
 
     @Test
+    @Tag("soak")
     void threeHostsAreReplacedWhileATargetPagesOnce() throws Exception {
         replaceAll(3);
     }
@@ -156,6 +157,7 @@ class HostReplacementIT extends ClusterTest {
     }
 
     @Test
+    @Tag("soak")
     void aSurvivorOfStoppedVotersPagesAndListsWhatFails() throws Exception {
         List<DaemonProcess> nodes = startMesh(3);
         try (ServerSocket shop = new ServerSocket(0, 1_000, InetAddress.getLoopbackAddress())) {

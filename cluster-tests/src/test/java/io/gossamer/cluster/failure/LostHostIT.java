@@ -83,7 +83,7 @@ class LostHostIT extends ClusterTest {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("soak")
     void theLeadersEvidenceSurvivesAndNoRuleLies() throws Exception {
         HttpServer exporter = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         exporter.createContext("/", exchange -> {

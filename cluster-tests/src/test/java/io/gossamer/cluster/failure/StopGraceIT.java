@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that said it stops pages nobody, unless it stays away. */
-@Tag("extended")
+@Tag("soak")
 class StopGraceIT extends ClusterTest {
     /** Longer than a restart takes on a busy machine. */
     private static final double GRACE_SECONDS = 30;

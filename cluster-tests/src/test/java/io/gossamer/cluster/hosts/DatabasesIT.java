@@ -194,6 +194,7 @@ class DatabasesIT {
     }
 
     @Test
+    @Tag("soak")
     void aDatabaseThatIsHungDownOrRefusesHasOneMessageAndDelaysNothingElse() throws Exception {
         db.createPostgres();
         String mariadb = db.startMariadb(3306);
@@ -255,6 +256,7 @@ class DatabasesIT {
     }
 
     @Test
+    @Tag("soak")
     void anIncidentNamesTheHolderOfTheLockAndOfTheConnectionsAndTheStatementThatGrew() throws Exception {
         db.createPostgres();
         host.write("/mnt/shop.py", SHOP);

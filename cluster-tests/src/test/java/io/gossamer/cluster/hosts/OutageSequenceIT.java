@@ -105,7 +105,7 @@ class OutageSequenceIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("soak")
     void aFullRedisThatHangsAfterItsRepairPagesAgainAndAMaintenanceMutesIt() throws IOException {
         try (IsolatedHost host = new IsolatedHost("redis-server", "python3", "curl")) {
             String redis = startRedis(host);

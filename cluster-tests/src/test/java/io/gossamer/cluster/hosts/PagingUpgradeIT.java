@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two sites share one nginx with its default log format. One fails under release 0.7 and is silenced, and the other after the upgrade. */
-@Tag("extended")
+@Tag("soak")
 class PagingUpgradeIT {
     private static final String GOSSAMER = "/mnt/gossamer/bin/gossamer ";
     private static final String SETTINGS = "host: {logs: {discover: true}}";

@@ -114,7 +114,7 @@ class SharedProxyIT {
     }
 
     @Test
-    @Tag("extended")
+    @Tag("soak")
     void aStoppedStoreDoesNotExplainTheSiteThatNeverUsesIt() throws IOException {
         host.run("kill " + redis);
         fail("apiapp", 1, 0);

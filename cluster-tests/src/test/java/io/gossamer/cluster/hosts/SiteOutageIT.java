@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** nginx, PHP-FPM and MariaDB on one host, joined by Unix sockets and watched by an ordinary user. None of them sends spans. */
-@Tag("extended")
+@Tag("soak")
 class SiteOutageIT {
     private static final String SITE = """
             mount -t tmpfs -o mode=755 tmpfs /var/log

@@ -18,10 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three daemons send to GreenMail while their leader dies. */
+@Tag("soak")
 class MailFailoverIT extends ClusterTest {
     private final GreenMail mail = startMail();
 

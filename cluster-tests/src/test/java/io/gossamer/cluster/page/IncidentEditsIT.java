@@ -91,6 +91,7 @@ class IncidentEditsIT extends TwoBrowsers {
     }
 
     @Test
+    @Tag("soak")
     void aSecondAcknowledgementKeepsBothComments() {
         show(ann, incident("Open"));
         show(bob, incident("Open"));
@@ -123,6 +124,7 @@ class IncidentEditsIT extends TwoBrowsers {
     }
 
     @Test
+    @Tag("soak")
     void aNoteWhoseReplyWasLostIsKeptOnce() {
         show(bob, incident("Open"));
         write(bob, "#add-note", "Bob", "text", "rolled back");
@@ -133,6 +135,7 @@ class IncidentEditsIT extends TwoBrowsers {
     }
 
     @Test
+    @Tag("soak")
     void aNoteDoesNotWaitForSlowReads() {
         bob.open(incident("Open"));
         write(bob, "#add-note", "Bob", "text", "the charts are slow");
@@ -261,6 +264,7 @@ class IncidentEditsIT extends TwoBrowsers {
     }
 
     @Test
+    @Tag("soak")
     void anEventOfARoundTripHasADoubleArrowInEveryTimeline() {
         String rule =
                 "groups: [{name: Link, interval: 1s, rules: [{alert: SlowLink, expr: vector(%d) > 0, labels: {from: n6, to: n1}}]}]";

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page of one of five real daemons, in a real browser: what somebody on call sees and does. */
 @NeedsBrowser
-@Tag("extended")
+@Tag("soak")
 class PageIT extends ClusterTest {
     /** A verdict of the page is due so long after the kill. */
     private static final double VERDICT_SECONDS_MAX = 6;
@@ -232,7 +232,6 @@ class PageIT extends ClusterTest {
     }
 
     @Test
-    @Tag("soak")
     void deepLinksRestoreTheirViewAndEveryViewIsAccessible() throws Exception {
         List<DaemonProcess> nodes = startFive();
         try (Browser browser = new Browser(nodes.get(1).port(4))) {

@@ -119,6 +119,7 @@ final class ReadingIT {
     }
 
     @Test
+    @Tag("soak")
     void everyViewShowsTheTruthForRandomRangesAndFilters() {
         for (long seed = 1; seed <= 3; seed++) {
             FigureCheck.random(browser, known, seed).run();
@@ -126,6 +127,7 @@ final class ReadingIT {
     }
 
     @Test
+    @Tag("soak")
     void totalsByTheMinuteNameTheirPeriodAndDoNotOverlapTheEarlierOne() throws Exception {
         long start = known.start - 3_600;
         KnownTelemetry.sendBulk(http, start, 51_000);
@@ -148,6 +150,7 @@ final class ReadingIT {
     }
 
     @Test
+    @Tag("soak")
     void theSlowestAreThoseOfTheWholeRange() {
         browser.go("#/explore");
         browser.click("#explain-slow");
@@ -298,6 +301,7 @@ final class ReadingIT {
     }
 
     @Test
+    @Tag("soak")
     void aSingleArrowMeansTheWayThatPacketsGo() throws IOException {
         browser.script(SLOW_WAY_BACK);
         browser.go("#/network?metric=delay");
@@ -349,6 +353,7 @@ final class ReadingIT {
     }
 
     @Test
+    @Tag("soak")
     void logsKeepTheirHistoryAndExplainAnEmptyResult() {
         browser.go("#/logs");
         browser.click("#more");

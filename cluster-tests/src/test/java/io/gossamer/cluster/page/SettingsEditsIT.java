@@ -95,6 +95,7 @@ class SettingsEditsIT extends TwoBrowsers {
     }
 
     @Test
+    @Tag("soak")
     void anEditFollowsItsRouteAndKeepsAColleaguesChange() {
         configure("#/routes", "a", "b", "c");
         edit(bob, "[data-route='1'] .edit", "group_wait", "9s");
@@ -111,6 +112,7 @@ class SettingsEditsIT extends TwoBrowsers {
     }
 
     @Test
+    @Tag("soak")
     void bothEditsOfAReceiverAreKept() {
         configure("#/receivers");
         edit(bob, "[data-receiver=pager] .edit", "url", sink.url() + "/bob");
@@ -203,6 +205,7 @@ class SettingsEditsIT extends TwoBrowsers {
     }
 
     @Test
+    @Tag("soak")
     void aRefusalNamesTheFieldAsTheFormDoes() throws IOException {
         configure("#/routes", "a");
         edit(bob, "[data-route='0'] .edit", "group_wait", "soon");

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A target file is applied with the CLI, raises labelled alerts, and appears in the web UI served by nginx under a path prefix. */
 @NeedsBrowser
-@Tag("extended")
+@Tag("soak")
 class TargetsBehindProxyIT extends ClusterTest {
     private static final String NGINX = """
             server {

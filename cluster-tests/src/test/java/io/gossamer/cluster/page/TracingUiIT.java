@@ -317,6 +317,7 @@ final class TracingUiIT {
 
     /** The daemon sees all servers of this machine, of which the browser's driver is one. */
     @Test
+    @Tag("soak")
     @Order(5)
     void homeSaysHowManyServersAreMeasuredAndLeadsToTheRemedy(@TempDir Path directory) throws Exception {
         Map<String, String> settings = Map.of("host.watch", "true", "host.logs.discover", "false");

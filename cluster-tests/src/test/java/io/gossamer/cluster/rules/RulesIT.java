@@ -21,9 +21,11 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A rule on three daemons, whose leader is killed and returns. */
+@Tag("soak")
 class RulesIT extends ClusterTest {
     private static final String RULES = """
             groups:

@@ -40,7 +40,6 @@ class OutageReplayTest {
             Map.entry("forge-1 forge-01", 48),
             Map.entry("invoices-1 invoices-01", 49),
             Map.entry("invoices-2 invoices-04", 56),
-            Map.entry("invoices-2 invoices-12", 49),
             Map.entry("keycloak-2 blocked-back-end", 26),
             Map.entry("registry-1 registry-01", 26),
             Map.entry("registry-3 registry-12", 59),
@@ -55,14 +54,22 @@ class OutageReplayTest {
     private static final Path LIBRARY = Path.of("src/test/recordings");
     private static final long SEED = 1;
 
+    /** These take as long as all other recordings together. */
+    private static final List<String> LONG = List.of("coldchain", "delta", "epsilon", "node", "python");
+
     /** Variations cover this many scenarios of a recording, to keep the test short. */
     private static final int VARIED_SCENARIOS = 3;
 
     @TempDir
     Path directory;
 
-    static List<Recording> recordings() throws IOException {
-        return Recording.findAll(LIBRARY);
+    static Stream<Recording> shortRecordings() throws IOException {
+        return Recording.findAll(LIBRARY).stream()
+                .filter(each -> !LONG.contains(each.directory().getFileName().toString()));
+    }
+
+    static Stream<Recording> longRecordings() {
+        return LONG.stream().map(name -> new Recording(LIBRARY.resolve(name)));
     }
 
     /** Every variation on one application without spans or calls. Replays of spans cost more, so they get only three. */
@@ -81,7 +88,14 @@ class OutageReplayTest {
     }
 
     @ParameterizedTest
-    @MethodSource("recordings")
+    @Tag("soak")
+    @MethodSource("longRecordings")
+    void aLongRecordingDoesAsWell(Recording recording) throws IOException {
+        eachFaultIsOnePageThatNamesItsCauseInTime(recording);
+    }
+
+    @ParameterizedTest
+    @MethodSource("shortRecordings")
     void eachFaultIsOnePageThatNamesItsCauseInTime(Recording recording) throws IOException {
         Trial trial = Variation.RECORDED
                 .apply(RecordedRun.read(recording), LIBRARY, SEED)
@@ -106,6 +120,7 @@ class OutageReplayTest {
     }
 
     @ParameterizedTest
+    @Tag("soak")
     @MethodSource("variations")
     void aVariationKeepsTheAnswer(Variation variation, String application) throws IOException {
         RecordedRun run =

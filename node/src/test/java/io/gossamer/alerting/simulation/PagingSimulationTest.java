@@ -29,13 +29,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class PagingSimulationTest {
     private static final int SEEDS_LISTED_MAX = 12;
+    private static final long QUICK_SEEDS = 100;
 
     @Test
     void noOutageLosesItsPage() {
-        long first = Long.getLong("seed.first", 1);
+        assertNoViolation(Long.getLong("seed.first", 1), Long.getLong("seeds", QUICK_SEEDS));
+    }
+
+    @Test
+    @Tag("soak")
+    void norDoesAnyOfManyMore() {
+        assertNoViolation(1 + QUICK_SEEDS, 300);
+    }
+
+    private static void assertNoViolation(long first, long count) {
         Map<String, List<Long>> seedsByProperty = new TreeMap<>();
         String firstReport = "";
-        for (long seed = first; seed < first + Long.getLong("seeds", 400); seed++) {
+        for (long seed = first; seed < first + count; seed++) {
             Scenario scenario = Scenario.draw(seed);
             List<String> violations = Oracle.violations(scenario, new SimulatedMesh(scenario).run());
             for (String property : violations.stream()

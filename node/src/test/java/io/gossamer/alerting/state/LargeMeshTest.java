@@ -49,6 +49,7 @@ class LargeMeshTest {
     }
 
     @Test
+    @Tag("soak")
     void theFirstLossCountsAgainstTheHealthyWindowsBeforeIt() {
         mesh.loss = (from, to) -> 0;
         mesh.run(8);
@@ -64,6 +65,7 @@ class LargeMeshTest {
     }
 
     @Test
+    @Tag("soak")
     void lossOnOnePairIsOneAlert() {
         int peer = mesh.peer(LAST, 3);
         mesh.loss = (from, to) -> Math.min(from, to) == peer && Math.max(from, to) == LAST ? 0.05 : 0.0005;
@@ -93,6 +95,7 @@ class LargeMeshTest {
     }
 
     @Test
+    @Tag("soak")
     void lossBetweenZonesIsOneAlert() {
         mesh.run(2);
         mesh.loss = (from, to) -> between(from, to, 1, 2) ? 0.1 : 0.0005;
@@ -102,6 +105,7 @@ class LargeMeshTest {
     }
 
     @Test
+    @Tag("soak")
     void delayBetweenZonesIsOneAlertThatResolves() {
         mesh.extraMillis = (from, to) -> between(from, to, 1, 2) || between(from, to, 2, 1) ? 10 : 0;
         mesh.run(7);
@@ -117,6 +121,7 @@ class LargeMeshTest {
     }
 
     @Test
+    @Tag("soak")
     void anMtuBlackHoleBetweenZonesIsOneAlert() {
         mesh.mtuBytes = (from, to) -> between(from, to, 0, 1) ? 1_400 : 1_500;
         mesh.run(4);
@@ -146,6 +151,7 @@ class LargeMeshTest {
     }
 
     @Test
+    @Tag("soak")
     void aSmallGroupInAFloodStillGetsAnAlertAndSilenceEndsNothing() {
         LargeMesh mesh = new LargeMesh(600);
         mesh.impaired = node -> node % LargeMesh.ZONES == 0;
@@ -167,6 +173,7 @@ class LargeMeshTest {
     }
 
     @ParameterizedTest
+    @Tag("soak")
     @CsvSource({"10, 0, 1500, 1", "0, 0.1, 1500, 2", "0, 0, 1400, 2"})
     void aFaultBetweenZonesIsOneAlertAlsoIfMostReportsAreLate(int millis, double loss, int mtu, int lateWindows) {
         LargeMesh mesh = new LargeMesh(2_400);
@@ -186,6 +193,7 @@ class LargeMeshTest {
     }
 
     @Test
+    @Tag("soak")
     void aSlowNodeIsOneAlert() {
         mesh.extraMillis = (from, to) -> from == LAST || to == LAST ? 10 : 0;
         mesh.run(6);

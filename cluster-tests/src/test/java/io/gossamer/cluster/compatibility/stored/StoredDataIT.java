@@ -45,7 +45,18 @@ class StoredDataIT {
 
     StoredDataIT() throws IOException {}
 
-    static List<String> releases() throws IOException {
+    /** The first release, the first with telemetry and backups, and the last, which has every kind of data. */
+    static List<String> mainReleases() throws IOException {
+        List<String> all = releases();
+        return List.of(all.get(0), all.get(1), all.getLast());
+    }
+
+    static List<String> otherReleases() throws IOException {
+        List<String> all = releases();
+        return all.subList(2, all.size() - 1);
+    }
+
+    private static List<String> releases() throws IOException {
         try (Stream<Path> archives = Files.list(StoredMesh.ARCHIVES)) {
             return archives.map(file -> file.getFileName().toString().replace(".tar.xz", ""))
                     .sorted()
@@ -59,7 +70,14 @@ class StoredDataIT {
     }
 
     @ParameterizedTest
-    @MethodSource("releases")
+    @Tag("soak")
+    @MethodSource("otherReleases")
+    void theDataOfTheReleasesBetweenOpens(String version, @TempDir Path work) throws Exception {
+        everythingThatTheReleaseStoredOpens(version, work);
+    }
+
+    @ParameterizedTest
+    @MethodSource("mainReleases")
     void everythingThatTheReleaseStoredOpens(String version, @TempDir Path work) throws Exception {
         int release = Integer.parseInt(version.split("\\.", -1)[1]);
         host.run("tar -C %s --no-same-owner -xJf '%s'"
