@@ -117,7 +117,6 @@ class PathIT {
     }
 
     @Test
-    @Tag("soak")
     void aRouterThatTellsOfNothingIsNotBlamed() throws Exception {
         order("icmp zone2 0");
         PathReply reply = trace(5);

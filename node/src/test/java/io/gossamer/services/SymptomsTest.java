@@ -186,6 +186,7 @@ class SymptomsTest {
     }
 
     @Test
+    @Tag("soak")
     void aDayOfSlownessIsAdoptedVisibly() throws Exception {
         start(1, Map.of("tracing.alerts.interval", "1m"));
         users.millis = 500;
@@ -217,6 +218,7 @@ class SymptomsTest {
     }
 
     @Test
+    @Tag("soak")
     void theSlownessOfACriticalPageIsNotAdopted() throws Exception {
         start(1, Map.of("tracing.alerts.interval", "1m"));
         services.nodes.forEach(node -> node.useAlerts(Services.pagedFor("shop")));
