@@ -130,7 +130,7 @@ class BlockSearchTest {
             while (lines.size() < LINES) {
                 mesh.stores.get("n1").appendLogs(List.of(next()));
             }
-            int rounds = Integer.getInteger("fuzz.rounds", 50);
+            int rounds = Integer.getInteger("fuzz.rounds", 120);
             int answered = 0;
             AtomicLong periods = new AtomicLong();
             List<ScanThreads> threads = List.of(

@@ -159,7 +159,7 @@ class FollowedLinesTest {
         }
         try (TestMesh mesh = new TestMesh(directory, 2)) {
             fill(mesh, format, 300);
-            for (int round = 0; round < Integer.getInteger("fuzz.rounds", 30); round++) {
+            for (int round = 0; round < Integer.getInteger("fuzz.rounds", 60); round++) {
                 Filter filter = filter();
                 List<Line> matching = lines.stream().filter(filter.test()).toList();
                 for (String service : List.of("followed", "pushed")) {
@@ -190,7 +190,7 @@ class FollowedLinesTest {
         }
         try (TestMesh mesh = new TestMesh(directory, 2)) {
             fill(mesh, format, 300);
-            for (int round = 0; round < Integer.getInteger("fuzz.rounds", 30); round++) {
+            for (int round = 0; round < Integer.getInteger("fuzz.rounds", 60); round++) {
                 Filter filter = filter();
                 boolean failed = random.nextInt(4) == 0;
                 List<Line> matching = lines.stream()

@@ -198,7 +198,7 @@ class RandomLogQueriesTest {
     }
 
     private void compare(TestMesh mesh) {
-        int rounds = Integer.getInteger("fuzz.rounds", 100);
+        int rounds = Integer.getInteger("fuzz.rounds", 250);
         int answered = 0;
         for (int round = 0; round < rounds; round++) {
             Filter query = pick(List.of(
