@@ -13,6 +13,7 @@ import io.gossamer.topology.Entity;
 import io.gossamer.topology.Inquiry;
 import io.gossamer.topology.Product;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -59,7 +60,7 @@ public final class ErrorFloods {
     /** A program that had more runs of such errors in the last hour, such as a feed reader, always has something that it cannot reach. */
     private static final int EARLIER_RUNS_MAX = 2;
 
-    /** Retries that have ended this often are a habit, such as that of a nightly job. */
+    /** Errors that have come back this often are a habit, such as that of a nightly job. */
     private static final int HABIT_COUNT = 2;
 
     private static final long HABIT_MILLIS = Duration.ofDays(7).toMillis();
@@ -78,11 +79,20 @@ public final class ErrorFloods {
     /** How often the retries with one message have been found, and when last. */
     private record Habit(int count, long lastMillis) {}
 
+    /**
+     * A flood that has ended.
+     *
+     * @param usualRate lines per millisecond before it
+     * @param count of the floods so far that each came within an hour of the last
+     */
+    private record Ended(long atMillis, double usualRate, int count) {}
+
     private final String node;
     private final LogSource logs;
     private final long startMillis;
     private final Map<String, Flood> floods = new TreeMap<>();
     private final Map<Timeline, Habit> habits = new HashMap<>();
+    private final Map<Timeline, Ended> ended = new HashMap<>();
 
     public ErrorFloods(String node, LogSource logs, long nowMillis) {
         this.node = node;
@@ -120,6 +130,8 @@ public final class ErrorFloods {
                 found.put(pattern.program(), known);
             }
         });
+        floods.keySet().removeAll(found.keySet());
+        rememberEnded(floods.values(), nowMillis);
         floods.clear();
         floods.putAll(found);
         found.values().forEach(flood -> resumed.remove(flood.condition().getId()));
@@ -130,6 +142,25 @@ public final class ErrorFloods {
                 .map(ErrorFloods::asReported);
         return Stream.concat(found.values().stream().map(Flood::condition), awaited)
                 .toList();
+    }
+
+    private void rememberEnded(Collection<Flood> over, long nowMillis) {
+        ended.values().removeIf(each -> nowMillis - each.atMillis() > HABIT_MILLIS || ended.size() > HABITS_MAX);
+        for (Flood flood : over) {
+            if (nowMillis - flood.foundMillis() < ADOPTION_MILLIS) {
+                int earlier = endedBefore(flood.timeline(), flood.foundMillis())
+                        .map(Ended::count)
+                        .orElse(0);
+                ended.put(
+                        flood.timeline(), new Ended(nowMillis, flood.usualLines() / flood.windowMillis(), earlier + 1));
+            }
+        }
+    }
+
+    /** The flood of these lines that ended in the hour before that time. */
+    private Optional<Ended> endedBefore(Timeline timeline, long millis) {
+        return Optional.ofNullable(ended.get(timeline))
+                .filter(each -> each.atMillis() <= millis && millis - each.atMillis() < Inquiry.HISTORY_MILLIS);
     }
 
     /** The open floods by id, until a flood with the same window could have been found since the start. So all are from before it. */
@@ -224,10 +255,14 @@ public final class ErrorFloods {
                         >= RISE_FACTOR * usualRate(timeline, fromMillis, nowMillis);
     }
 
-    /** Lines per millisecond before {@code fromMillis}. */
+    /** Lines per millisecond before {@code fromMillis}. A flood must not hide its own return, unless that is a habit. */
     private double usualRate(Timeline timeline, long fromMillis, long nowMillis) {
         long watchedMillis = Math.max(1, watchedMillis(fromMillis, nowMillis));
-        return (double) timeline.count(fromMillis - watchedMillis, fromMillis) / watchedMillis;
+        double mean = (double) timeline.count(fromMillis - watchedMillis, fromMillis) / watchedMillis;
+        return endedBefore(timeline, fromMillis)
+                .filter(flood -> flood.count() <= HABIT_COUNT)
+                .map(flood -> Math.min(mean, flood.usualRate()))
+                .orElse(mean);
     }
 
     private long watchedMillis(long fromMillis, long nowMillis) {

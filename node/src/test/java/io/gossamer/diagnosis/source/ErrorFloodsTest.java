@@ -9,6 +9,7 @@ import io.gossamer.time.ManualClock;
 import io.opentelemetry.proto.common.v1.AnyValue;
 import io.opentelemetry.proto.logs.v1.LogRecord;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
@@ -107,6 +108,31 @@ class ErrorFloodsTest {
         assertThat(open).isEqualTo(before);
         pass(300, second -> "");
         assertThat(open).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600, 120", "600, 1200", "4000, 60"})
+    void aFloodThatReturnsIsFoundAgainUntilItIsAHabit(int floodSeconds, int quietSeconds) {
+        clock.advance(Duration.ofHours(1).toNanos());
+        List<Boolean> found = new ArrayList<>();
+        for (int flood = 0; flood < 4; flood++) {
+            found.add(pass(floodSeconds, second -> "KeyError: 'price'") > floodSeconds - 90);
+            pass(quietSeconds, second -> "");
+            assertThat(open).isEmpty();
+        }
+
+        assertThat(found).containsExactly(true, true, true, false);
+    }
+
+    @Test
+    void aFloodThatFallsBackToItsUsualRateEndsAndStaysEnded() {
+        IntFunction<String> usual = second -> second % 15 == 0 ? "KeyError: 'price'" : "";
+        pass(3600, usual);
+        pass(600, second -> "KeyError: 'price'");
+        assertThat(open).hasSize(1);
+
+        pass(75, usual);
+        assertThat(pass(900, usual)).isZero();
     }
 
     @Test
