@@ -2,6 +2,7 @@ package io.gossamer.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.util.Timestamps;
 import io.gossamer.diagnosis.cause.Complaint;
 import io.gossamer.diagnosis.cause.Explanation;
 import io.gossamer.proto.CauseSuspect;
@@ -20,14 +21,15 @@ class LocatedCausesTest extends ShopFacts {
     private static final Entity DATABASE_PORT = Entity.endpoint("web1", "10.0.0.2", 8002);
 
     private String symptom = "errors";
+    private long onset = ONSET;
 
     private CauseSuspect cause() {
         facts.add(Entity.endpoint("", "10.0.0.2", 0), Edge.Kind.RESOLVES_TO, Entity.host("db1"), NOW);
         Facts received = received();
         Complaint complaint =
-                new Complaint("id", Entity.service("site").service(), PROXY, ONSET, symptom, 1, "all requests fail");
+                new Complaint("id", Entity.service("site").service(), PROXY, onset, symptom, 1, "all requests fail");
         return LocatedCauses.explain(
-                        new Topology(received), new Inquiry(ONSET, NOW), List.of(complaint), Explanation.NONE)
+                        new Topology(received), new Inquiry(onset, NOW), List.of(complaint), Explanation.NONE)
                 .causes()
                 .getFirst()
                 .suspect();
@@ -60,6 +62,17 @@ class LocatedCausesTest extends ShopFacts {
 
         sees(PROXY, Kind.WAITS, 20, SHOP);
         assertThat(verdict()).isEqualTo("high no_answer PostgreSQL on db1");
+    }
+
+    @Test
+    void aProgramThatFreezesDuringAnOutageKeepsItsOwnOnset() {
+        onset = ONSET - 60_000;
+        sees(PROXY, Kind.WAITS, 20, SHOP);
+        sees(SHOP, Kind.WAITS, 4, DATABASE_PORT);
+        facts.add(Observation.of(DATABASE, Kind.FROZEN, ONSET, NOW));
+
+        assertThat(verdict()).endsWith("frozen PostgreSQL on db1");
+        assertThat(Timestamps.toMillis(cause().getOnset())).isEqualTo(ONSET);
     }
 
     @Test

@@ -84,6 +84,7 @@ class MixedMeshIT extends ReleaseUpgradeBase {
             assertReadsTheSame(node, stored);
             assertReadsTheSame(nodes.get(2), stored);
             assertLogQlCovers(node, nodes);
+            assertNewQueriesNameOlderHosts(node, nodes.subList(nodes.indexOf(node) + 1, nodes.size()));
         }
         assertThat(oldCli(n1, "services -o json" + range)).contains("summarized", "" + 3 * SPANS_PER_NODE);
         sendLogs(n1, "new");
@@ -191,6 +192,17 @@ class MixedMeshIT extends ReleaseUpgradeBase {
 
             assertThat(found).contains(node.name() + " released-77");
             assertThat(counted).contains(node.name() + ",5000");
+        }
+    }
+
+    private static void assertNewQueriesNameOlderHosts(DaemonProcess asked, List<DaemonProcess> older) {
+        for (String query : List.of("upcoming", "programs --since 1h", "databases", "queries")) {
+            assertThat(Cli.at(asked, query).text().lines().filter(line -> line.startsWith("not reached: ")))
+                    .as("%s at %s", query, asked.name())
+                    .allMatch(line -> line.contains("it runs an older version"))
+                    .map(line -> line.split(" ", -1)[2])
+                    .containsExactlyInAnyOrderElementsOf(
+                            older.stream().map(DaemonProcess::name).toList());
         }
     }
 
