@@ -32,6 +32,8 @@ final class CallSymptoms {
     /** A worker's health checks are not its work. Requests count as that if there is one for this many of its calls. */
     private static final double CALLS_PER_REQUEST_MAX = 100;
 
+    private static final double WORKED_SECONDS_MIN = 5;
+
     private static final List<Class<?>> WORST_FIRST = List.of(
             Assessment.Troubled.class,
             Assessment.Recovering.class,
@@ -214,7 +216,7 @@ final class CallSymptoms {
                         .setLostCalls(loss)
                         .build(),
                 counts.onsetUnixMillis(),
-                (counts.ripe() || hasLostNearlyAll(pair))
+                (counts.ripe() || isHeldUp(pair, errors))
                         && (entry || unixMillis - counts.onsetUnixMillis() >= WARNING_MILLIS / (outside ? 2 : 1)),
                 counts.overLimit(),
                 counts.share(),
@@ -236,9 +238,24 @@ final class CallSymptoms {
                         .toList());
     }
 
-    /** A client that is held up makes few calls, and so few bad ones. Its missing successes are the proof, which takes about 23 s. */
-    private static boolean hasLostNearlyAll(CallPair pair) {
-        return pair.usualPerSecond() >= CallLimits.STEADY_PER_SECOND && pair.lostShare() >= CallLimits.NEARLY_ALL;
+    /**
+     * A client that is held up makes few calls, and so few bad ones. Its missing successes are the proof, which takes about 23 s. A job
+     * that has ended lacks them too, so the window must still hold some seconds of them, and the client must have tried again.
+     */
+    private static boolean isHeldUp(CallPair pair, boolean errors) {
+        double successes = pair.reports().stream()
+                .map(Calls::getCounts)
+                .mapToDouble(each -> (double) each.getCount() - each.getFailed() - each.getSlow())
+                .sum();
+        long badSteps = pair.reports().stream()
+                .map(Calls::getCounts)
+                .flatMap(each -> (errors ? each.getFailedStepsList() : each.getSlowStepsList()).stream())
+                .filter(bad -> bad > 0)
+                .count();
+        return pair.usualPerSecond() >= CallLimits.STEADY_PER_SECOND
+                && pair.lostShare() >= CallLimits.NEARLY_ALL
+                && successes >= pair.usualPerSecond() * WORKED_SECONDS_MIN
+                && badSteps > 1;
     }
 
     /** Takes out the successes from before the trouble, which a recent rate still holds. */

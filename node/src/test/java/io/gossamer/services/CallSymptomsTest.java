@@ -23,6 +23,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each case runs on several seeds, after three healthy minutes. {@code -Dseeds} asks for more. */
@@ -137,6 +138,18 @@ class CallSymptomsTest {
                     .run(30, blocked -> blocked.pair("worker", "db").fails(UNREACHABLE, 0.15));
             assertThat(system.ripe()).as("seed %d", seed).hasSize(1);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 1", "30, 1", "240, 1", "240, 2"})
+    void aStrayErrorAfterAJobHasEndedDoesNotPage(int pauseSeconds, int errors) throws Exception {
+        CalledSystem system = after(0, QUERIES).run(pauseSeconds, idle -> {});
+        for (int error = 0; error < errors; error++) {
+            system.run(2, each -> each.pair("worker", "db").failsOnce(ERROR, "57014", "statement timeout"))
+                    .run(10, idle -> {});
+        }
+
+        assertThat(system.run(60, idle -> {}).summaries()).isEmpty();
     }
 
     @Test

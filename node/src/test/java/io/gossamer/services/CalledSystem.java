@@ -68,6 +68,11 @@ final class CalledSystem implements Clock {
             return this;
         }
 
+        Pair failsOnce(CallFailures.Kind kind, String code, String text) {
+            totals.addFailures(kind, code, text, "", 1);
+            return this;
+        }
+
         Pair timesOut(double rate, double millis) {
             for (int i = draw(rate); i > 0; i--) {
                 totals.addFailures(CallFailures.Kind.ABANDONED, "", "", "", 1);
