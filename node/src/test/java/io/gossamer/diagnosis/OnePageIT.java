@@ -32,8 +32,8 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,6 +74,8 @@ class OnePageIT {
                             .startsWith("mysql db1: UPDATE payments fails with \"Lock wait timeout exceeded\"")
                             .contains("affects checkout, frontend and payments"));
             String id = sent.get(0).getAlertId();
+            // A delivery is recorded only after the receiver has answered.
+            sendUntil(() -> !get("explain-paging?service=checkout").body().contains("waits for the delivery"));
             assertThat(get("explain-paging?service=checkout").body())
                     .contains("requests failed in the last", "It is covered by " + id);
             assertThat(get("explain-paging?service=nobody").body()).contains("No node counts requests");
@@ -235,10 +237,10 @@ class OnePageIT {
                 .filter(incident -> incident.getAlerts(0).containsLabels("service"));
     }
 
-    private void sendUntil(Supplier<Boolean> condition) {
+    private void sendUntil(Callable<Boolean> condition) {
         await().pollInterval(Duration.ofMillis(300)).until(() -> {
             send();
-            return condition.get();
+            return condition.call();
         });
     }
 
