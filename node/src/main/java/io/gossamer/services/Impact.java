@@ -39,7 +39,8 @@ public final class Impact {
     }
 
     /** The severity of a symptom's alert. It does not fall while the trouble lasts. */
-    static String severity(Symptom symptom, Optional<AlertRecord> open, long nowMillis, ServiceAlertConfig config) {
+    public static String severity(
+            Symptom symptom, Optional<AlertRecord> open, long nowMillis, ServiceAlertConfig config) {
         Optional<AlertRecord> firing = open.filter(AlertRecord::hasFiringAt);
         boolean sentItself = firing.stream()
                 .flatMap(alert -> alert.getNotificationsList().stream())

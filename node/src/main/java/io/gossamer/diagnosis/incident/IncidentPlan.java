@@ -291,7 +291,7 @@ final class IncidentPlan {
         String highest = group.spokenFor().stream()
                 .filter(alert -> group.state().getBrief() || !alert.getEpisode().hasHealthyNanos())
                 .filter(alert -> !mayBeChance(alert, group))
-                .map(AlertRecord::getSeverity)
+                .map(alert -> mesh.severity(alert, config))
                 .reduce(Impact.severity(loss, false, config), Severities::max);
         return group.state().getBrief() && !group.state().getRecurring() && highest.equals(Severities.CRITICAL)
                 ? "warning"

@@ -12,8 +12,10 @@ import io.gossamer.model.NodeId;
 import io.gossamer.proto.AlertRecord;
 import io.gossamer.proto.CauseSuspect;
 import io.gossamer.services.Impact;
+import io.gossamer.services.ServiceAlertConfig;
 import io.gossamer.services.ServiceMonitor;
 import io.gossamer.services.Symptom;
+import io.gossamer.text.Severities;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -104,6 +106,15 @@ record Mesh(
     /** From 0 to 1, how much users lose by a symptom. */
     double loss(AlertRecord symptom) {
         return counts(symptom).map(Impact::loss).orElse(0.0);
+    }
+
+    /** An alert's record is that of the previous evaluation. A page that went by it would rise, and page again, in the next one. */
+    String severity(AlertRecord alert, ServiceAlertConfig config) {
+        return counts(alert)
+                .filter(any -> !alert.hasClearSince())
+                .map(symptom -> Impact.severity(symptom, Optional.of(alert), picture.wallUnixMillis(), config))
+                .filter(Severities.CRITICAL::equals)
+                .orElse(alert.getSeverity());
     }
 
     /** When a node's daemon started; 0 if it is unknown. */

@@ -543,6 +543,33 @@ class IncidentPlanTest {
     }
 
     @Test
+    void theFirstPageHasTheSeverityOfTheLatestCounts() throws Exception {
+        alert("shop", "service_errors").putLabels("service", "shop");
+        for (double certainLoss : List.of(0.45, 0.55)) {
+            symptoms.put(
+                    Symptom.id("service_errors", "shop"),
+                    new Symptom(
+                            ServiceRule.ERRORS,
+                            ServiceId.of("shop"),
+                            "shop",
+                            "",
+                            AlertDetails.getDefaultInstance(),
+                            0,
+                            true,
+                            true,
+                            0.33,
+                            certainLoss / 2,
+                            new Loss(certainLoss, 0, "", 0, false),
+                            true,
+                            Silence.Process.PROCESS_UNKNOWN,
+                            List.of()));
+            evaluate(0, once(cause("db", 0.2, "shop")));
+
+            assertThat(links.severities().values()).containsExactly(certainLoss < 0.5 ? "warning" : "critical");
+        }
+    }
+
+    @Test
     void theLossIsNotAveragedWithTheRepair() throws Exception {
         alert("shop", "service_errors").putLabels("service", "shop").setCauseId("incident db");
         CauseSuspect.Builder sent = incident("db")
