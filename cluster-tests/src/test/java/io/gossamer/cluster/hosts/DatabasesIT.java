@@ -164,6 +164,9 @@ class DatabasesIT {
                 "1 session waiting for a lock.\\s+Holder: session " + holder
                         + " of shop from localhost, idle in transaction",
                 () -> db.gossamer("queries"));
+        assertThat(db.gossamer("diagnose"))
+                .contains("1 session waiting for a lock", "as connection " + holder + " of the user shop")
+                .doesNotContain(SECRET);
         db.mariadb(3306, "KILL " + holder);
 
         db.session(client, "BEGIN; SELECT * FROM orders;");

@@ -1,7 +1,9 @@
 package io.gossamer.diagnosis.checks;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.inventory.Sessions;
 import io.gossamer.proto.CallPairStats;
+import io.gossamer.proto.Database;
 import io.gossamer.proto.LogPattern;
 import io.gossamer.proto.MeshSnapshot;
 import io.gossamer.proto.MeshSnapshot.Call;
@@ -63,6 +65,9 @@ public record Checks(List<Finding> findings, List<Call> healthy) {
         snapshot.getDisksList().stream()
                 .filter(disk -> disk.getUsed() >= CheckLimits.DISK_SHARE)
                 .forEach(disk -> findings.add(new Finding.FullDisk(disk, disk.getUsed())));
+        snapshot.getDatabasesList().stream()
+                .filter(Database::hasLock)
+                .forEach(database -> findings.add(locked(database)));
         snapshot.getCpuList().stream()
                 .filter(cpu -> CallChecks.hasRisen(cpu.getCores(), cpu.getUsualCores(), CheckLimits.CORES_RISE))
                 .forEach(cpu -> findings.add(new Finding.Risen(
@@ -78,6 +83,20 @@ public record Checks(List<Finding> findings, List<Call> healthy) {
                         Finding.host(change.getHost()), change, (double) Timestamps.toMillis(change.getAt()))));
         snapshot.getLinksList().forEach(link -> findings.add(new Finding.BadLink(link, 0)));
         return new Checks(findings, healthy);
+    }
+
+    private static Finding locked(Database database) {
+        Database.Lock lock = database.getLock();
+        return new Finding.Locked(
+                Component.newBuilder()
+                        .setName(database.getName())
+                        .setNode(database.getNode())
+                        .build(),
+                lock.getWaiting(),
+                lock.getHolder().getAddress(),
+                lock.hasHolder() ? Sessions.holderActivity(database) : "",
+                Timestamps.toMillis(lock.hasHolder() ? lock.getHolder().getSince() : lock.getSince()),
+                1);
     }
 
     private static boolean suffers(Component server, Finding finding) {

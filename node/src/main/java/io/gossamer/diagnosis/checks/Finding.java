@@ -241,6 +241,7 @@ public sealed interface Finding {
      * Sessions of a server wait for a lock, or a client has a transaction open there.
      *
      * @param waiting 0 if the server does not say
+     * @param holder empty if it is unknown; the time is then that of the longest wait
      */
     record Locked(Component subject, long waiting, String holder, String activity, long sinceMillis, double weight)
             implements Finding {}

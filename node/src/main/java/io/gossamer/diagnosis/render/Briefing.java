@@ -118,7 +118,7 @@ public final class Briefing {
             case NO_CALLS -> "the calls on " + subjects + ", which are not measured";
             case UNREADABLE_LOG -> "a log of " + subjects + ", which cannot be read";
             case PARTIAL_SOURCE -> "the rarest " + subjects + ", because there are too many";
-            case PAST_STATES -> "the past states of hosts, programs, targets and links";
+            case PAST_STATES -> "the past states of hosts, programs, databases, targets and links";
             case FAILED_SOURCE, UNRECOGNIZED -> subjects + ", because the query failed";
         };
     }

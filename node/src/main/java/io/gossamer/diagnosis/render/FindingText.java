@@ -167,10 +167,13 @@ final class FindingText {
 
     private static String locked(Finding.Locked locked, long endMillis) {
         String since = " since " + time(locked.sinceMillis(), endMillis);
-        return locked.waiting() == 0
-                ? locked.holder() + " has had a transaction open at " + name(locked.subject()) + since
-                : name(locked.subject()) + " has " + count(locked.waiting(), "session")
-                        + " waiting for a lock; the session of " + locked.holder() + " has been "
+        if (locked.waiting() == 0) {
+            return locked.holder() + " has had a transaction open at " + name(locked.subject()) + since;
+        }
+        String waiting = name(locked.subject()) + " has " + count(locked.waiting(), "session") + " waiting for a lock";
+        return locked.holder().isEmpty()
+                ? waiting + ", the first" + since
+                : waiting + "; the session of " + locked.holder() + " has been "
                         + (locked.activity().matches("[A-Z].*") ? "running " : "") + locked.activity() + since;
     }
 

@@ -1,6 +1,10 @@
 package io.gossamer.diagnosis.snapshot;
 
 import com.google.protobuf.util.Timestamps;
+import io.gossamer.proto.Database;
+import io.gossamer.proto.DatabaseWatchGrpc;
+import io.gossamer.proto.DatabasesReply;
+import io.gossamer.proto.DatabasesRequest;
 import io.gossamer.proto.HostWatchGrpc;
 import io.gossamer.proto.LinkState;
 import io.gossamer.proto.LinksReply;
@@ -28,7 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** The hosts, programs, targets and links that are not well now. */
+/** The hosts, programs, targets and links that are not well now, and the connected databases. */
 final class PresentStates {
     private static final Set<String> WELL = Set.of("running", "listening", "established");
     private static final int TARGETS_MAX = 100;
@@ -38,6 +42,7 @@ final class PresentStates {
     private final Supplier<Optional<ProgramsReply>> programs;
     private final Supplier<Optional<TargetsReply>> targets;
     private final Supplier<Optional<LinksReply>> links;
+    private final Supplier<Optional<DatabasesReply>> databases;
 
     PresentStates(Readings readings) {
         this.readings = readings;
@@ -51,6 +56,8 @@ final class PresentStates {
                 "links",
                 MeshGrpc.getLinksMethod(),
                 LinksRequest.newBuilder().setBadOnly(true).build());
+        databases = readings.ask(
+                "databases", DatabaseWatchGrpc.getDatabasesMethod(), DatabasesRequest.getDefaultInstance());
     }
 
     void addTo(MeshSnapshot.Builder snapshot) {
@@ -80,6 +87,16 @@ final class PresentStates {
                         .setFrom(link.getFrom().getName())
                         .setTo(link.getTo().getName())
                         .setReason(link.getReason()));
+        databases.get().ifPresent(reply -> reply.getDatabasesList().forEach(database -> add(database, snapshot)));
+    }
+
+    private void add(Database database, MeshSnapshot.Builder snapshot) {
+        if (database.getProblem().isEmpty()) {
+            snapshot.addDatabases(database);
+        } else {
+            readings.lack(
+                    Gap.Kind.FAILED_SOURCE, "the sessions of " + database.getName() + " on " + database.getNode());
+        }
     }
 
     private void add(Program program, MeshSnapshot.Builder snapshot) {

@@ -1,9 +1,8 @@
 package io.gossamer.host.databases;
 
 import com.google.protobuf.util.Timestamps;
-import io.gossamer.inventory.SocketPath;
+import io.gossamer.inventory.Sessions;
 import io.gossamer.proto.Database;
-import io.gossamer.text.Escape;
 import io.gossamer.topology.Entity;
 import io.gossamer.topology.Facts;
 import io.gossamer.topology.Inquiry;
@@ -15,7 +14,6 @@ import java.util.Comparator;
 
 /** Observes who holds a database's lock or its connections, and the statement whose time has grown most. */
 record DatabaseSource(Collection<DatabaseMonitor> monitors, StatementHistory history) implements Source {
-    private static final int QUOTED_MAX = 100;
     private static final double GROWTH_FACTOR = 3;
 
     /** In sessions. Less may be the chance of a few samples. */
@@ -27,7 +25,7 @@ record DatabaseSource(Collection<DatabaseMonitor> monitors, StatementHistory his
             Database database = monitor.state();
             Entity server = Entity.instance(database.getNode(), database.getName());
             if (database.hasLock()) {
-                observeLock(database.getLock(), monitor.socket, server, inquiry, facts);
+                observeLock(database, server, inquiry, facts);
             }
             long fullSinceMillis = monitor.fullSinceMillis();
             if (fullSinceMillis > 0 && database.hasConnections()) {
@@ -47,7 +45,7 @@ record DatabaseSource(Collection<DatabaseMonitor> monitors, StatementHistory his
                     .ifPresent(grown ->
                             facts.add(Observation.of(server, Kind.STEP, inquiry.onsetMillis(), inquiry.nowMillis())
                                     .measuring(grown.getSessions(), grown.getUsualSessions())
-                                    .quoting("the number of sessions in " + quote(grown.getText()))));
+                                    .quoting("the number of sessions in " + Sessions.quote(grown.getText()))));
         }
     }
 
@@ -55,8 +53,8 @@ record DatabaseSource(Collection<DatabaseMonitor> monitors, StatementHistory his
         return statement.getSessions() - statement.getUsualSessions();
     }
 
-    private static void observeLock(
-            Database.Lock lock, SocketPath socket, Entity server, Inquiry inquiry, Facts facts) {
+    private static void observeLock(Database database, Entity server, Inquiry inquiry, Facts facts) {
+        Database.Lock lock = database.getLock();
         if (!lock.hasHolder()) {
             facts.add(Observation.of(server, Kind.STEP, Timestamps.toMillis(lock.getSince()), inquiry.nowMillis())
                     .measuring(lock.getWaiting(), 0)
@@ -64,23 +62,14 @@ record DatabaseSource(Collection<DatabaseMonitor> monitors, StatementHistory his
             return;
         }
         Database.Session holder = lock.getHolder();
-        String activity = holder.getState() + (socket.postgresPort().isPresent() ? " as process " : " as connection ")
-                + holder.getId() + " of the user " + holder.getUser()
-                + (holder.getStatement().isEmpty()
-                        ? ""
-                        : (holder.getState().startsWith("idle") ? " after " : " in ") + quote(holder.getStatement()));
         // The server's own word replaces the guess from the titles of its processes.
         facts.removeIf(seen -> seen.is(Kind.LOCKED) && seen.entity().equals(server));
         facts.add(Observation.of(server, Kind.LOCKED, Timestamps.toMillis(holder.getSince()), inquiry.nowMillis())
                 .measuring(lock.getWaiting(), 0)
-                .quoting(activity)
+                .quoting(Sessions.holderActivity(database))
                 .pointingAt(Entity.endpoint(
                         server.node(),
                         holder.getAddress().equals("localhost") ? "127.0.0.1" : holder.getAddress(),
                         holder.getPort())));
-    }
-
-    private static String quote(String statement) {
-        return '"' + Escape.truncate(statement, QUOTED_MAX) + '"';
     }
 }

@@ -143,6 +143,22 @@ class BriefingTest {
     }
 
     @Test
+    void aLockIsListedWithoutAUsualTime() throws Exception {
+        String database = "databases { node: 'db1' name: 'PostgreSQL' socket: '/run/postgresql/.s.PGSQL.5432' %s }";
+        String lock = database.formatted("lock { waiting: 2 since { seconds: 3630 } %s }");
+        String holder = "holder { id: 71 user: 'shop' address: '10.0.0.5' state: 'idle in transaction'"
+                + " since { seconds: 3610 } statement: 'LOCK orders' }";
+
+        assertThat(lines(brief(database.formatted("connections: 3")))).isEmpty();
+        assertThat(lines(brief(lock.formatted(""))))
+                .containsExactly("PostgreSQL on db1 has 2 sessions waiting for a lock, the first since 01:00:30 UTC");
+        assertThat(lines(brief(lock.formatted(holder))))
+                .containsExactly(
+                        "PostgreSQL on db1 has 2 sessions waiting for a lock; the session of 10.0.0.5 has been"
+                                + " idle in transaction as process 71 of the user shop after \"LOCK orders\" since 01:00:10 UTC");
+    }
+
+    @Test
     void aQueueCountsOnlyIfItIsUsuallyDrained() throws Exception {
         String producer = call("shop", "now { messages_in: 90 } usual { messages_in: 900 }");
 

@@ -8,6 +8,8 @@ import io.gossamer.proto.BriefingReply;
 import io.gossamer.proto.BriefingRequest;
 import io.gossamer.proto.CallQueryGrpc;
 import io.gossamer.proto.CallsReply;
+import io.gossamer.proto.DatabaseWatchGrpc;
+import io.gossamer.proto.DatabasesReply;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +57,18 @@ class SnapshotsTest {
 
         assertThat(briefing.getLinesList()).isEmpty();
         assertThat(briefing.getUnseenList()).contains("the calls on web, which are not measured");
+    }
+
+    @Test
+    void aDatabaseThatCannotBeReadIsNotTakenForHealthy() {
+        DatabasesReply.Builder reply = DatabasesReply.newBuilder();
+        reply.addDatabasesBuilder().setNode("db1").setName("MariaDB").setProblem("It does not answer");
+        LocalReads reads = new LocalReads();
+        reads.add(DatabaseWatchGrpc.getDatabasesMethod(), request -> CompletableFuture.completedFuture(reply.build()));
+
+        assertThat(Snapshots.take(BriefingRequest.getDefaultInstance(), List.of(), reads, 1_000 * NOW_SECONDS)
+                        .getGapsList())
+                .anyMatch(gap -> gap.getSubject().equals("the sessions of MariaDB on db1"));
     }
 
     @Test
