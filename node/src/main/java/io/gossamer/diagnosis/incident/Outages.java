@@ -292,18 +292,22 @@ final class Outages {
                 && findings.reach(probe).likely().stream().anyMatch(each -> each.is(Entity.Kind.INSTANCE));
     }
 
-    /** A time that the user has set for an alert to resolve holds for its episodes too. The alerts of components and rules have only one. */
+    /**
+     * A time that the user has set for an alert to resolve holds for its episodes too, so that none outlasts its incident. The alerts of
+     * components and rules have only one.
+     */
     private long recoveryNanos(AlertRecord alert, Role role) {
-        long chosen = switch (role) {
-            case SITE, SERVICE -> config.holdForSet() ? config.holdFor().toNanos() : 0;
+        return switch (role) {
+            case SITE, SERVICE -> config.holdForSet() ? config.holdFor().toNanos() : TrackLimits.RECOVERY_NANOS;
             case PROBE ->
-                mesh.control()
-                        .rules()
-                        .getOrDefault(alert.getRule(), RuleRecord.getDefaultInstance())
-                        .getKeepFiringForNanos();
+                Math.max(
+                        TrackLimits.RECOVERY_NANOS,
+                        mesh.control()
+                                .rules()
+                                .getOrDefault(alert.getRule(), RuleRecord.getDefaultInstance())
+                                .getKeepFiringForNanos());
             case ECHO, COMPONENT -> Long.MAX_VALUE;
         };
-        return Math.max(TrackLimits.RECOVERY_NANOS, chosen);
     }
 
     /** Whether the alert of a component starts an analysis. */

@@ -994,6 +994,16 @@ class IncidentPlanTest {
         assertThat(links.causes()).isEqualTo(replicas ? Map.of("b", "a") : Map.of());
     }
 
+    @ParameterizedTest
+    @CsvSource({"2s, 3, true", "2s, 1, false", "40s, 20, false", ", 3, false", ", 20, true"})
+    void anEpisodeHasEndedByTheTimeThatItsIncidentResolves(String time, int healthySeconds, boolean ended)
+            throws Exception {
+        settings = time == null ? Map.of() : Map.of("tracing.alerts.for", time);
+        slow("shop").getClearSinceBuilder().setStateNanos((60 - healthySeconds) * SECOND);
+        evaluate(60, Findings.NONE);
+        assertThat(plan.alerts.getFirst().getEpisode().getEnded()).isEqualTo(ended);
+    }
+
     @Test
     void aSilencedSymptomWithItsOwnCauseJoinsNoOtherIncident() throws Exception {
         incident("db");
